@@ -34,8 +34,8 @@ public final class NGridBackups {
     public static void restore(Path backup, NodeId node, Path dataDirectory, Consumer<String> progress) {
         StorageFactory storage = NGridNodes.loadService(StorageFactory.class);
         try (SavedGrid grid = SavedGrid.open(storage, backup, true, progress)) {
-            grid.refuseDamage();
-            grid.uncertain().forEach(progress);
+            grid.requireIntact();
+            grid.uncommittedWarnings().forEach(progress);
             ClusterBootstrap.create(storage, grid, node, dataDirectory, new SecureRandom());
         }
     }

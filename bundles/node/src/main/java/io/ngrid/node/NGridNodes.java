@@ -107,7 +107,7 @@ public final class NGridNodes {
                 election,
                 replication,
                 storage,
-                () -> Recovery.disk(storage, config.dataDirectory(), random),
+                () -> Recovery.openDisk(storage, config.dataDirectory(), random),
                 lanes,
                 random);
         RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));

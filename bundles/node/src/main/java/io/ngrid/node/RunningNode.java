@@ -192,7 +192,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     @Override
     public String forceRecover(boolean really) {
         NodeOperations.RecoveryMarker marker =
-                (last, epoch) -> Recovery.want(storage, config.dataDirectory(), last, epoch);
+                (last, epoch) -> Recovery.request(storage, config.dataDirectory(), last, epoch);
         return await(engine.operations().forceRecover(really ? marker : null), "while inspecting the voters");
     }
 

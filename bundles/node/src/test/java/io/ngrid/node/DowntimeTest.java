@@ -56,7 +56,7 @@ class DowntimeTest {
                 new CoreElectionFactory(),
                 new CoreReplicationFactory(),
                 storage,
-                () -> Recovery.disk(storage, config.dataDirectory(), new Random()),
+                () -> Recovery.openDisk(storage, config.dataDirectory(), new Random()),
                 new ThreadLanes(config.nodeId()),
                 new Random(),
                 knownLevel,
@@ -133,7 +133,7 @@ class DowntimeTest {
         }
         restore("backup", "from-backup");
         restore("data", "from-directory");
-        Recovery.want(storage, directory.resolve("data"), new LogPosition(99, 99), 99);
+        Recovery.request(storage, directory.resolve("data"), new LogPosition(99, 99), 99);
         for (String data : new String[] {"from-backup", "from-directory", "data"}) {
             try (RunningNode node = start(data, WEEKEND)) {
                 assertThat(await().until(() -> age(node), age -> !age.isZero()))

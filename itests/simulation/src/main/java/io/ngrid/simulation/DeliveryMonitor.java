@@ -91,7 +91,7 @@ final class DeliveryMonitor {
         QueueState queue = state.queues().get(QUEUE).getOrNull();
         if (queue != null && queue.deadLetters() != null && !disabled) {
             QueueState deadLetters = state.queues().get(queue.deadLetters()).get();
-            long present = queue.present() + deadLetters.present();
+            long present = queue.totalSize() + deadLetters.totalSize();
             require(
                     present == offered - done.size(),
                     "[Q20]",

@@ -39,7 +39,7 @@ final class MirroringListener implements MapWatch.Sink {
         }
         long index = current.index();
         Map<ByteBuffer, ByteBuffer> expected = new HashMap<>();
-        List<MapChange> all = monitor.states.at(index).changesBehind(TtlMapMonitor.MAP, 0);
+        List<MapChange> all = monitor.states.at(index).changesAfter(TtlMapMonitor.MAP, 0);
         all.forEach(change -> change(expected, change));
         monitor.require(
                 mirror.equals(expected),

@@ -103,7 +103,7 @@ class ExactlyOnceTest {
     }
 
     private boolean isDone() {
-        return state().queues().get(ORDERS).get().present() == 0;
+        return state().queues().get(ORDERS).get().totalSize() == 0;
     }
 
     private GridState state() {
@@ -113,7 +113,7 @@ class ExactlyOnceTest {
     private List<Long> invoices() {
         GridClient client = cluster.awaitLeader().client();
         List<Long> invoices = new ArrayList<>();
-        while (state().queues().get(INVOICES).get().present() > 0) {
+        while (state().queues().get(INVOICES).get().totalSize() > 0) {
             cluster.await(client.write(new QueueAction.Poll(INVOICES, 1_000), TIMEOUT))
                     .bodies()
                     .forEach(body -> invoices.add(Values.decode(body)));

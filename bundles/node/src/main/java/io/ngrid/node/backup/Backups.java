@@ -247,7 +247,7 @@ public final class Backups {
         ProgressReporter progress = new ProgressReporter(listener);
         try (SavedGrid grid = SavedGrid.open(
                 storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-            grid.uncertain().forEach(progress::report);
+            grid.uncommittedWarnings().forEach(progress::report);
             return load(
                     append,
                     progress,

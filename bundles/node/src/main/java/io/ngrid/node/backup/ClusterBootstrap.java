@@ -61,7 +61,7 @@ public final class ClusterBootstrap {
         GridState state = old.inNewCluster(position, configuration);
         Map<Long, Consumer<SavedState.BodySink>> bodies = new TreeMap<>();
         for (QueueState queue : state.queues().values()) {
-            if (queue.present() > 0) {
+            if (queue.totalSize() > 0) {
                 bodies.put(queue.created(), sink -> grid.bodies(queue.created(), sink));
             }
         }

@@ -215,7 +215,7 @@ final class ClusterLoader implements ContentSink {
     private void requireEmpty(String queue) {
         requireEmpty(
                 "queue " + queue,
-                before.queues().get(queue).map(QueueState::present).getOrElse(0L),
+                before.queues().get(queue).map(QueueState::totalSize).getOrElse(0L),
                 "ngrid:queue-purge " + queue);
     }
 

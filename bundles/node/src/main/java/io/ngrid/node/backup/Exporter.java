@@ -34,7 +34,7 @@ public record Exporter(
         boolean[] complete = {true};
         try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
             notes.accept(grid.origin());
-            grid.uncertain().forEach(notes);
+            grid.uncommittedWarnings().forEach(notes);
             grid.streamTo(selection, new JsonLinesWriter(writer, classes, notes), damage -> {
                 complete[0] = false;
                 notes.accept(damage.getMessage() + "; the data after that position is skipped");

@@ -72,11 +72,11 @@ public final class Recovery {
      *     ignored
      * @param epoch its current epoch; the new cluster starts above it
      */
-    public static void want(StorageFactory storage, Path directory, LogPosition last, long epoch) {
-        want(storage, directory, last, epoch, Instant.now());
+    public static void request(StorageFactory storage, Path directory, LogPosition last, long epoch) {
+        request(storage, directory, last, epoch, Instant.now());
     }
 
-    static void want(StorageFactory storage, Path directory, LogPosition last, long epoch, Instant now) {
+    static void request(StorageFactory storage, Path directory, LogPosition last, long epoch, Instant now) {
         try (Disk disk = storage.disk(directory)) {
             write(
                     disk,
@@ -94,7 +94,7 @@ public final class Recovery {
      * @param random generates the IDs of the new cluster
      * @throws IOException if the disk cannot be used
      */
-    public static Disk disk(StorageFactory storage, Path directory, RandomGenerator random) throws IOException {
+    public static Disk openDisk(StorageFactory storage, Path directory, RandomGenerator random) throws IOException {
         try (Disk disk = storage.disk(directory)) {
             Properties request = read(disk);
             if (request != null && !isCommitted(request)) {
@@ -120,7 +120,7 @@ public final class Recovery {
             StorageFactory storage, Path directory, Disk disk, Properties request, RandomGenerator random)
             throws IOException {
         try (SavedGrid grid = SavedGrid.open(storage, directory, true, file -> {})) { // locks the directory
-            grid.refuseDamage();
+            grid.requireIntact();
             Identity old = grid.identity();
             String givenUp = GIVEN_UP + "/" + old.cluster();
             validate(disk, request, grid.last(), givenUp);

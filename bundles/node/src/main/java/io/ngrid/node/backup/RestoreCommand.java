@@ -49,9 +49,9 @@ public final class RestoreCommand {
             ClusterId cluster;
             try (SavedGrid grid = SavedGrid.open(
                     storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-                grid.refuseDamage();
+                grid.requireIntact();
                 out.println("restoring " + Printable.of(grid.origin()));
-                grid.uncertain().forEach(line -> out.println(Printable.of(line)));
+                grid.uncommittedWarnings().forEach(line -> out.println(Printable.of(line)));
                 cluster = ClusterBootstrap.create(storage, grid, node, directory, new SecureRandom());
             }
             out.println("restore: OK " + Printable.of(directory) + " is now the data directory of " + node

@@ -136,7 +136,7 @@ public final class SavedGrid implements AutoCloseable {
      *
      * @throws CorruptionException if the log is corrupt
      */
-    public void refuseDamage() {
+    public void requireIntact() {
         if (logCorruption != null) {
             throw logCorruption;
         }
@@ -147,7 +147,7 @@ public final class SavedGrid implements AutoCloseable {
     }
 
     /** Returns a warning for each queue and map with changes that may never have been acknowledged. */
-    public List<String> uncertain() {
+    public List<String> uncommittedWarnings() {
         boolean isOnlyVoter =
                 state.configuration() != null && state.configuration().voters().size() == 1;
         if (isOnlyVoter || state.appliedIndex() == checkpoint.appliedIndex()) {
@@ -259,7 +259,7 @@ public final class SavedGrid implements AutoCloseable {
                 .filter(queue -> selection.hasQueue(queue.settings().name()))
                 .filter(queue -> selection.queue() != null
                         || queue.origin() == null
-                        || (origin(queue) == null && queue.present() > 0))
+                        || (origin(queue) == null && queue.totalSize() > 0))
                 .toJavaList();
         List<MapState> maps = state.maps()
                 .values()
@@ -312,15 +312,15 @@ public final class SavedGrid implements AutoCloseable {
             to.queue(new ContentSink.Queue(
                     settings,
                     state.level(),
-                    queue.present(),
+                    queue.totalSize(),
                     state.counts(queue).dead(),
                     renamed ? null : queue.deadLetters()));
             bodies(queue.created(), withState);
         } else if (origin != null && !renamed) {
-            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.present(), name));
+            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.totalSize(), name));
             bodies(queue, withState);
         } else {
-            to.queue(new ContentSink.Queue(settings, state.level(), queue.present(), 0, null));
+            to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null));
             bodies(queue, (sequence, body) -> to.element(SavedElement.plain(body)));
         }
     }

@@ -44,7 +44,7 @@ final class TargetSettings {
         requireCompatible(what, "codec", current.codec(), saved.codec());
         requireCompatible(what, current.classes(), saved.classes());
         DeliverySettings wanted = saved.deliveries();
-        DeliverySettings result = target.present() > 0
+        DeliverySettings result = target.totalSize() > 0
                 ? current.deliveries()
                 : current.deliveries().orElse(wanted.withDeadLetters(null));
         compare(what, "capacity", bound(current), bound(saved));

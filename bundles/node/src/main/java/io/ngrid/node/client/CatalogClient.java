@@ -76,9 +76,9 @@ public final class CatalogClient {
     public List<HeldElement> held(String queue) {
         Failures.requireLevel(client, client.level(), "deliveries");
         GridClient.ReadResult read = ClusterCalls.read(client, new Query.Deliveries(queue), timeoutNanos);
-        return Failures.expect(Answer.Deliveries.class, read).held().stream()
+        return Failures.expect(Answer.Deliveries.class, read).leases().stream()
                 .map(held -> new HeldElement(
-                        held.sequence(), held.node(), held.attempts(), Math.max(0, held.leftNanos()) / 1_000_000))
+                        held.sequence(), held.node(), held.attempts(), Math.max(0, held.remainingNanos()) / 1_000_000))
                 .toList();
     }
 

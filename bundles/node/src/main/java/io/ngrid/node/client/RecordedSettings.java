@@ -108,8 +108,8 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
         QueueSettings settings = queue.settings();
         String letters = queue.deadLetters();
         boolean used = queue.offered() > 0
-                || queue.present() > 0
-                || (letters != null && state.queues().get(letters).exists(dead -> dead.present() > 0));
+                || queue.totalSize() > 0
+                || (letters != null && state.queues().get(letters).exists(dead -> dead.totalSize() > 0));
         return new RecordedSettings(
                 "queue", settings.name(), List.of(settings.codec()), List.of(settings.classes()), used);
     }

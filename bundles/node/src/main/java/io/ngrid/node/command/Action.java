@@ -57,7 +57,7 @@ public sealed interface Action
     }
 
     /** Whether this action may be batched with other operations in one entry. */
-    default boolean mayShareAnEntry() {
+    default boolean isBatchable() {
         return opcode().batchable;
     }
 

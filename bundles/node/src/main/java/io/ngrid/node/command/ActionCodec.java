@@ -128,7 +128,7 @@ public final class ActionCodec {
         };
     }
 
-    /** As {@link Action#mayShareAnEntry}, without decoding the action. False for an unknown code. */
+    /** As {@link Action#isBatchable}, without decoding the action. False for an unknown code. */
     static boolean isBatchable(int code) {
         Opcode opcode = Opcode.BY_CODE[code];
         return opcode != null && opcode.batchable;

@@ -23,9 +23,9 @@ public sealed interface Answer {
      *
      * @param deadLetters name of its dead-letter queue; empty if it is one itself
      * @param oldestNanos age of the oldest element, or 0; accurate to a thousandth of the ages in the queue
-     * @param held the {@value #MAX_LEASES} leases at most that expire first
+     * @param leases the {@value #MAX_LEASES} leases at most that expire first
      */
-    record Deliveries(String deadLetters, QueueCounts counts, long oldestNanos, List<Lease> held) implements Answer {
+    record Deliveries(String deadLetters, QueueCounts counts, long oldestNanos, List<Lease> leases) implements Answer {
         public static final int MAX_LEASES = 100;
     }
 
@@ -34,9 +34,9 @@ public sealed interface Answer {
      *
      * @param node the consumer's node
      * @param attempts number of deliveries so far
-     * @param leftNanos remaining time of the lease
+     * @param remainingNanos remaining time of the lease
      */
-    record Lease(long sequence, String node, int attempts, long leftNanos) {}
+    record Lease(long sequence, String node, int attempts, long remainingNanos) {}
 
     record DeadLetters(List<DeadLetter> letters) implements Answer {}
 

@@ -57,12 +57,12 @@ public final class AnswerCodec {
         out.string(deliveries.deadLetters());
         deliveries.counts().write(out);
         out.varint(deliveries.oldestNanos());
-        out.varint(deliveries.held().size());
-        for (Answer.Lease held : deliveries.held()) {
+        out.varint(deliveries.leases().size());
+        for (Answer.Lease held : deliveries.leases()) {
             out.varint(held.sequence());
             out.string(held.node());
             out.varint(held.attempts());
-            out.varint(held.leftNanos());
+            out.varint(held.remainingNanos());
         }
     }
 

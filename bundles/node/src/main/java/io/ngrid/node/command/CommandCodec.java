@@ -121,7 +121,7 @@ public final class CommandCodec {
      * Whether a command is cheap to apply regardless of the size of the state. Clearing a queue or ending a session,
      * for example, is not.
      */
-    public static boolean isBrief(byte[] payload) {
+    public static boolean isCheap(byte[] payload) {
         ByteReader in = new ByteReader(payload);
         try {
             in.u8();
@@ -191,7 +191,7 @@ public final class CommandCodec {
     }
 
     private static Command.Step one(Action action) {
-        if (!action.mayShareAnEntry()) {
+        if (!action.isBatchable()) {
             throw new IllegalArgumentException(action.getClass().getSimpleName() + " cannot be batched");
         }
         return new Command.Single(action);

@@ -295,7 +295,7 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /** Truncates a reason to its stored length. */
-    static String shortened(@Nullable String reason) {
+    static String truncateReason(@Nullable String reason) {
         String text = reason == null ? "" : reason;
         if (text.length() <= MAX_REASON) {
             return text;

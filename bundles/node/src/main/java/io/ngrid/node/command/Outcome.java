@@ -9,13 +9,13 @@ public sealed interface Outcome {
      * Whether a follower that has applied the entry can complete its calls without the leader [R5]: no result
      * references elements or is a no-op.
      */
-    default boolean isWhole() {
+    default boolean isSelfContained() {
         return this instanceof Executed executed
                         && executed.result().elements().isEmpty()
-                        && !executed.result().isVain()
+                        && !executed.result().isNoOp()
                 || this instanceof Batch batch
                         && batch.parts().stream()
-                                .allMatch(part -> part.outcome().isWhole());
+                                .allMatch(part -> part.outcome().isSelfContained());
     }
 
     /** The session is open. */

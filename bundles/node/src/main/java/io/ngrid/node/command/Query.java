@@ -10,7 +10,7 @@ public sealed interface Query {
     }
 
     /** Whether the answer contains ages or remaining times, and so depends on when it is evaluated. */
-    default boolean asksForTimes() {
+    default boolean isTimeDependent() {
         return this instanceof Deliveries || this instanceof DeadLetters;
     }
 

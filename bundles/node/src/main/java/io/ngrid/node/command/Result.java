@@ -18,7 +18,7 @@ public sealed interface Result {
     }
 
     /** Whether a call that may block found no element or no room. */
-    default boolean isVain() {
+    default boolean isNoOp() {
         return this instanceof Flag flag
                 ? !flag.value()
                 : (this instanceof Polled || this instanceof Received)
@@ -34,7 +34,7 @@ public sealed interface Result {
     }
 
     /** The creation index of the queue that those elements belong to; 0 if the result references none. */
-    default long queueOfElements() {
+    default long elementQueue() {
         if (this instanceof Polled polled) {
             return polled.queue();
         }

@@ -37,7 +37,7 @@ public final class WriteBatcher {
         if (request instanceof Request.Write write
                 && !write.resent()
                 && write.wake() == 0
-                && write.action().mayShareAnEntry()
+                && write.action().isBatchable()
                 && supported.getAsBoolean()) {
             if (!fits(write)) {
                 flush();

@@ -152,12 +152,12 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
         String conflict = deadLetterConflict(existing, requested);
         if (conflict == null) {
-            conflict = SettingsCompatibility.changeConflict(existing.settings(), requested, existing.present());
+            conflict = SettingsCompatibility.changeConflict(existing.settings(), requested, existing.totalSize());
         }
         if (conflict == null && existing.deadLetters() != null) {
             QueueState letters = execution.deadLetters(existing);
             conflict = SettingsCompatibility.changeConflict(
-                    letters.settings(), deadLetterSettings(requested, existing.deadLetters()), letters.present());
+                    letters.settings(), deadLetterSettings(requested, existing.deadLetters()), letters.totalSize());
         }
         if (conflict != null) {
             return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
@@ -204,10 +204,10 @@ final class CatalogExecution implements CatalogAction.Handler {
             all.add(named);
         }
         for (QueueState each : all) {
-            if (each.present() > 0 && !delete.force()) {
+            if (each.totalSize() > 0 && !delete.force()) {
                 return Execution.rejected(
                         Reason.NOT_EMPTY,
-                        RejectionMessages.notEmpty("queue", each.settings().name(), each.present(), "elements"));
+                        RejectionMessages.notEmpty("queue", each.settings().name(), each.totalSize(), "elements"));
             }
         }
         execution.store(execution.tombstones().withQueue(delete.queue(), index));

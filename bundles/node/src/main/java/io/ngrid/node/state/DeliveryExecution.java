@@ -247,7 +247,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private void deadLetter(QueueState queue, long sequence, DeliveryRecord record, String reason) {
         QueueState letters = execution.deadLetters(queue);
         int size = queue.deliveries().sizes().get(sequence);
-        DeliveryRecord letter = record.dead(DeliveryAction.shortened(reason), now, size);
+        DeliveryRecord letter = record.dead(DeliveryAction.truncateReason(reason), now, size);
         execution.store(
                 queue, queue.with(queue.deliveries().with(sequence, null).withoutSizes(sequence, 1)));
         execution.store(letters, letters.ready(sequence, letter));
@@ -266,7 +266,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         for (int i = 0; i < count; i++) {
             int size = action.bodies().get(i).length;
             DeliveryRecord none = DeliveryRecord.redriven();
-            letters = letters.ready(first + i, none.dead(DeliveryAction.shortened(action.reason()), now, size));
+            letters = letters.ready(first + i, none.dead(DeliveryAction.truncateReason(action.reason()), now, size));
         }
         execution.put(new BodyChange.PutAll(queue.created(), first, PackedBodies.of(action.bodies())));
         execution.store(execution.deadLetters(queue), letters);

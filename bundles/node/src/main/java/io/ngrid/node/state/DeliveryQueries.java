@@ -26,7 +26,7 @@ final class DeliveryQueries {
     /** Scans only elements that have a record, and stops at the last one in flight. */
     private static List<Answer.Lease> held(GridState state, QueueState queue) {
         PriorityQueue<Answer.Lease> first = new PriorityQueue<>(
-                Comparator.comparingLong(Answer.Lease::leftNanos).reversed());
+                Comparator.comparingLong(Answer.Lease::remainingNanos).reversed());
         int left = queue.deliveries().held().inFlight();
         Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().iterator();
         while (left > 0 && records.hasNext()) {
@@ -43,7 +43,8 @@ final class DeliveryQueries {
             }
         }
         return first.stream()
-                .sorted(Comparator.comparingLong(Answer.Lease::leftNanos).thenComparingLong(Answer.Lease::sequence))
+                .sorted(Comparator.comparingLong(Answer.Lease::remainingNanos)
+                        .thenComparingLong(Answer.Lease::sequence))
                 .toList();
     }
 

@@ -39,7 +39,7 @@ final class DowntimeExecution {
             DeliveryRecord record = node.value;
             if (record.status() == DeliveryRecord.Status.IN_FLIGHT) {
                 left--;
-                if (!before.agenda()
+                if (!before.expiry()
                         .isExpired(record.deadline(), before.time())) { // an expired lease stays expired [Q8]
                     extended = extended.with(node.key, record.extended(record.deadline() + nanos));
                 }

@@ -70,9 +70,9 @@ final class Execution implements Action.Executor {
         maps = before.maps();
         sessions = before.sessions();
         ended = before.ended();
-        tombstones = before.deleted();
+        tombstones = before.tombstones();
         used = before.used();
-        expiry = before.agenda();
+        expiry = before.expiry();
         producers = before.producers();
         queueExecution = new QueueExecution(this, level, now);
         deliveries = new DeliveryExecution(this, level, now);

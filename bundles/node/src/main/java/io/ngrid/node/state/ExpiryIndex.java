@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The earliest deadline of each queue and map, and the grace period during which nothing expires. Immutable.
  *
- * @param dues one deadline per queue or map, earliest first
+ * @param deadlines one deadline per queue or map, earliest first
  * @param graceStart start of the grace period; deadlines up to this time had already passed
  * @param graceEnd end of the grace period; later deadlines do not take effect before it [Q8]
  * @param held total number of in-flight, delayed and dead-lettered elements [Q16]
  */
-public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, long graceEnd, long held) {
+public record ExpiryIndex(OrderedMap<Deadline, Boolean> deadlines, long graceStart, long graceEnd, long held) {
     public static final ExpiryIndex EMPTY = new ExpiryIndex(OrderedMap.empty(), 0, 0, 0);
 
     /** Prefix that distinguishes map names here. It cannot occur in a queue name. */
@@ -43,7 +43,7 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, l
 
     /** Starts or extends the grace period after a no-op entry. */
     ExpiryIndex withGracePeriod(long before, long now) {
-        return new ExpiryIndex(dues, before < graceEnd ? graceStart : before, now + GRACE_NANOS, held);
+        return new ExpiryIndex(deadlines, before < graceEnd ? graceStart : before, now + GRACE_NANOS, held);
     }
 
     /** Whether a lease, delay or TTL has expired, allowing for the grace period. */
@@ -53,7 +53,7 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, l
 
     /** The log time at which the next deadline takes effect; {@link Long#MAX_VALUE} if there is none. */
     long next(long now) {
-        var first = dues.iterator();
+        var first = deadlines.iterator();
         return first.hasNext()
                 // [Q7] log time has already reached now
                 ? Math.max(now + 1, Math.max(first.next().getKey().time(), graceEnd))
@@ -63,7 +63,7 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, l
     /** The queue or map with the earliest expired deadline, or null. */
     @Nullable
     String firstDue(long now) {
-        var first = dues.iterator();
+        var first = deadlines.iterator();
         if (now < graceEnd || !first.hasNext()) {
             return null;
         }
@@ -101,7 +101,7 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, l
         if (oldDeadline == newDeadline && heldDelta == 0) {
             return this;
         }
-        OrderedMap<Deadline, Boolean> changed = dues;
+        OrderedMap<Deadline, Boolean> changed = deadlines;
         if (oldDeadline != newDeadline && oldDeadline != DeliveryRecord.NO_DEADLINE) {
             changed = changed.remove(new Deadline(oldDeadline, name));
         }
@@ -114,6 +114,6 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, l
     private static long heldIn(@Nullable QueueState queue) {
         return queue == null
                 ? 0
-                : queue.origin() == null ? queue.deliveries().held().all() : queue.present();
+                : queue.origin() == null ? queue.deliveries().held().all() : queue.totalSize();
     }
 }

@@ -62,9 +62,9 @@ public record GridState(
         Map<String, MapState> maps,
         Map<UUID, SessionState> sessions,
         Map<UUID, EndedSession> ended,
-        Tombstones deleted,
+        Tombstones tombstones,
         boolean used,
-        ExpiryIndex agenda,
+        ExpiryIndex expiry,
         Producers producers,
         long hash)
         implements StateView {
@@ -165,9 +165,9 @@ public record GridState(
                 next.maps,
                 HashMap.empty(),
                 HashMap.empty(),
-                next.deleted,
+                next.tombstones,
                 true,
-                next.agenda,
+                next.expiry,
                 next.producers,
                 hash);
     }
@@ -208,9 +208,9 @@ public record GridState(
                 maps,
                 sessions,
                 ended,
-                deleted,
+                tombstones,
                 used,
-                agenda,
+                expiry,
                 producers,
                 hash);
     }
@@ -284,7 +284,7 @@ public record GridState(
      * deadline.
      */
     public long nextDeadline() {
-        return agenda.next(time);
+        return expiry.next(time);
     }
 
     /**
@@ -310,7 +310,7 @@ public record GridState(
         QueueState letters = name == null ? null : queues.get(name).getOrNull();
         DeliveryState.Held held = queue.deliveries().held();
         DeliveryState.Totals totals = queue.deliveries().totals();
-        long dead = letters == null ? 0 : letters.present();
+        long dead = letters == null ? 0 : letters.totalSize();
         long acked = totals.acked()
                 + (letters == null ? 0 : letters.deliveries().totals().acked());
         long polled = queue.polled() + (letters == null ? 0 : letters.polled());
@@ -326,7 +326,7 @@ public record GridState(
                 totals.expired(),
                 queue.origin() != null
                         ? 0
-                        : queue.offered() - queue.present() - dead - acked - polled - totals.expired(),
+                        : queue.offered() - queue.totalSize() - dead - acked - polled - totals.expired(),
                 totals.redelivered());
     }
 
@@ -346,7 +346,7 @@ public record GridState(
      *
      * @param index 0 for the whole content of the map
      */
-    public List<MapChange> changesBehind(String map, long index) {
+    public List<MapChange> changesAfter(String map, long index) {
         MapState existing = maps.get(map).getOrNull();
         return existing == null || index >= appliedIndex
                 ? List.of()

@@ -26,12 +26,12 @@ public final class MemoryLimits {
     }
 
     /** Returns the reason for rejecting an action, or null if it uses no more of an exhausted resource. */
-    public @Nullable String refusal(GridState state, Action action) {
+    public @Nullable String rejection(GridState state, Action action) {
         if (countedMaps != state.maps()) {
             countedMaps = state.maps();
             mapBytes = state.mapsMemory();
         }
-        long held = state.agenda().held();
+        long held = state.expiry().held();
         if (mapBytes < maxMapBytes && held < MAX_HELD) {
             return null;
         }

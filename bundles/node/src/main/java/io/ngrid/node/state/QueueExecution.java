@@ -187,7 +187,7 @@ final class QueueExecution implements QueueAction.Handler {
         if (next.ttlNanos() == RestoreAction.NO_TTL) {
             // Expiry proceeds in sequence order, so a recent offer time would postpone it for the older elements that
             // follow.
-            return queue.present() > 0 ? queue : queue.backdated(now - ttl);
+            return queue.totalSize() > 0 ? queue : queue.backdated(now - ttl);
         }
         return queue.backdated(now - Math.max(0, ttl - next.ttlNanos()));
     }
@@ -242,7 +242,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     private Result clear(QueueState queue) {
-        if (queue.present() > 0) {
+        if (queue.totalSize() > 0) {
             release(queue);
             execution.store(queue, queue.cleared());
         }

@@ -75,7 +75,7 @@ class RecoveryTest {
 
     private Seen look(Path data) {
         try (SavedGrid grid = SavedGrid.open(storage, data, true, file -> {})) {
-            grid.refuseDamage();
+            grid.requireIntact();
             return new Seen(
                     grid.identity(), grid.state().queues().get("q").get().size());
         }
@@ -88,15 +88,15 @@ class RecoveryTest {
         int steps = 0;
         while (crashed) {
             Path data = copy("crash-" + steps);
-            Recovery.want(storage, data, FAR, 50);
+            Recovery.request(storage, data, FAR, 50);
             Dying dying = new Dying(steps);
             try {
-                Recovery.disk(dying, data, random).close();
+                Recovery.openDisk(dying, data, random).close();
                 crashed = false;
             } catch (IOException e) {
                 assertThat(e).hasMessage("crash");
             }
-            Recovery.disk(storage, data, random).close();
+            Recovery.openDisk(storage, data, random).close();
 
             StorageOptions options = StorageOptions.of(new NodeId("node-1"), Durability.FSYNC);
             try (Storage opened = storage.open(storage.disk(data), options, random)) {
@@ -120,12 +120,12 @@ class RecoveryTest {
     void anOutdatedWishChangesNothing() throws Exception {
         Path data = directory.resolve("original");
         Seen old = look(data);
-        Recovery.want(storage, data, FAR, 50, Instant.now().minus(Duration.ofHours(2)));
-        Recovery.disk(storage, data, random).close();
+        Recovery.request(storage, data, FAR, 50, Instant.now().minus(Duration.ofHours(2)));
+        Recovery.openDisk(storage, data, random).close();
         assertThat(look(data)).isEqualTo(old);
 
-        Recovery.want(storage, data, new LogPosition(1, 1), 50); // a leader has added entries since
-        Recovery.disk(storage, data, random).close();
+        Recovery.request(storage, data, new LogPosition(1, 1), 50); // a leader has added entries since
+        Recovery.openDisk(storage, data, random).close();
         assertThat(look(data)).isEqualTo(old);
         assertThat(data.resolve("recovery")).doesNotExist();
         assertThat(data.resolve("recovered")).doesNotExist();

@@ -47,7 +47,7 @@ public final class Samples {
             Action action = action();
             if (random.nextInt(3) > 0) {
                 operations.add(new QueueAction.Offer("q-" + random.nextInt(2), List.of(bytes())));
-            } else if (action.mayShareAnEntry()) {
+            } else if (action.isBatchable()) {
                 operations.add(action);
             }
         }

@@ -109,10 +109,10 @@ class CatalogTest {
                 .isEqualTo(Reason.OTHER_SETTINGS);
         assertThat(refusal(new CatalogAction.DefineQueue(queue("string", 3), true)))
                 .isEqualTo(Reason.OTHER_SETTINGS);
-        long before = grid.state.deleted().changedIndex();
+        long before = grid.state.tombstones().changedIndex();
         assertThat(grid.run(new CatalogAction.DefineQueue(queue("bytes", 3), true)))
                 .isEqualTo(DONE);
-        assertThat(grid.state.deleted().changedIndex()).isGreaterThan(before);
+        assertThat(grid.state.tombstones().changedIndex()).isGreaterThan(before);
         assertThat(grid.run(offer("q", "c"))).isEqualTo(new Result.Flag(true));
 
         grid.run(new QueueAction.Clear("q"));

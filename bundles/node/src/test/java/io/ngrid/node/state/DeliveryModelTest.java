@@ -155,7 +155,7 @@ class DeliveryModelTest {
         assertThat(counts.acked()).isEqualTo(model.acked);
         assertThat(counts.polled()).isEqualTo(model.polled);
         assertThat(counts.dropped()).isEqualTo(model.cleared);
-        assertThat(grid.state.agenda().held()).isEqualTo(counts.inFlight() + counts.waiting() + counts.dead());
+        assertThat(grid.state.expiry().held()).isEqualTo(counts.inFlight() + counts.waiting() + counts.dead());
         assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
         assertThat(grid.bodies.areThoseOf(grid.state)).isTrue();
     }

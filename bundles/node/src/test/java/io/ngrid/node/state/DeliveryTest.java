@@ -101,7 +101,7 @@ class DeliveryTest {
         grid.apply(EntryKind.NO_OP, new byte[0]);
         assertThat(receive(1).sequences()).isEmpty();
         assertThat(grid.run(ack(received))).isEqualTo(YES);
-        assertThat(grid.state.nextDeadline()).isEqualTo(grid.state.agenda().graceEnd());
+        assertThat(grid.state.nextDeadline()).isEqualTo(grid.state.expiry().graceEnd());
         grid.pass(5 * SECOND);
         assertThat(grid.run(new DeliveryAction.Ack(id(received, 1)))).isEqualTo(NO);
     }

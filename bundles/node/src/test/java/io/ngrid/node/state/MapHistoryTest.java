@@ -59,7 +59,7 @@ class MapHistoryTest {
     }
 
     private List<String> behind(long index) {
-        return grid.state.changesBehind("m", index).stream()
+        return grid.state.changesAfter("m", index).stream()
                 .map(change -> change.index() + " " + text(change.key()) + "=" + text(change.value()))
                 .toList();
     }

@@ -86,7 +86,7 @@ final class RandomCommands {
             Action action = at < all.size()
                     ? all.get(at).action()
                     : random.nextBoolean() ? TestGrid.offer("bounded", "e" + elements++) : action(index);
-            if (!action.mayShareAnEntry()) {
+            if (!action.isBatchable()) {
                 action = TestGrid.offer("dropping", "e" + elements++);
             }
             if (at < all.size()) {

@@ -120,9 +120,9 @@ class RunningHashTest {
                 state.maps(),
                 state.sessions(),
                 state.ended(),
-                state.deleted(),
+                state.tombstones(),
                 state.used(),
-                state.agenda(),
+                state.expiry(),
                 state.producers(),
                 hash);
     }

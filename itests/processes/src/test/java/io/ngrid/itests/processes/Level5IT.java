@@ -35,8 +35,8 @@ class Level5IT {
         assertThat(replay.checkpoint().queues().toJavaMap())
                 .containsKey("checkpoint-expired")
                 .doesNotContainKey("tail-expired");
-        assertThat(replay.last().queues().get("tail-expired").get().present()).isZero();
-        assertThat(replay.last().queues().get("tail-expired.dlq").get().present())
+        assertThat(replay.last().queues().get("tail-expired").get().totalSize()).isZero();
+        assertThat(replay.last().queues().get("tail-expired.dlq").get().totalSize())
                 .as("level 5 drops an element that expires during its retry wait")
                 .isZero();
         assertTimers(replay.last());
@@ -145,7 +145,7 @@ class Level5IT {
             assertThat(ClusterDump.elements(content, prefix + "-orders"))
                     .containsSubsequence(texts("redriven", "in flight", "released", "retried", "ready"));
             assertThat(List.of("-orders", "-strict", "-delayed"))
-                    .map(name -> state.queues().get(prefix + name).get().present())
+                    .map(name -> state.queues().get(prefix + name).get().totalSize())
                     .as("elements, ready or not")
                     .containsExactly(7L, 2L, 1L);
             assertThat(ClusterDump.elements(content, prefix + "-orders.dlq"))

@@ -358,7 +358,7 @@ public final class MapWatch {
                 after = reset ? 0 : index;
             }
             // Outside the lock, because this reads the whole map.
-            ArrayDeque<MapChange> changes = new ArrayDeque<>(state.changesBehind(map, after));
+            ArrayDeque<MapChange> changes = new ArrayDeque<>(state.changesAfter(map, after));
             if (resets) {
                 changes.removeIf(change -> change.value() == null);
             } else if (after > 0

@@ -64,7 +64,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void nack(Duration delay, String reason) {
-        String shortReason = DeliveryAction.shortened(reason);
+        String shortReason = DeliveryAction.truncateReason(reason);
         if (write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), true, shortReason))) {
             String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
             if (deadLetterQueue != null) {
@@ -100,7 +100,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void reject(String reason) {
-        requireValid(write(new DeliveryAction.Reject(id, DeliveryAction.shortened(reason))));
+        requireValid(write(new DeliveryAction.Reject(id, DeliveryAction.truncateReason(reason))));
     }
 
     @Override

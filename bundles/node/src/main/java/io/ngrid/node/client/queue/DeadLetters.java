@@ -57,7 +57,8 @@ final class DeadLetters {
         String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
         CompletableFuture<Boolean> stored = builtIn
                 ? calls.writeInternal(
-                        new DeliveryAction.AddDeadLetters(queue, bodies, DeliveryAction.shortened(reason(letters))),
+                        new DeliveryAction.AddDeadLetters(
+                                queue, bodies, DeliveryAction.truncateReason(reason(letters))),
                         done -> Failures.expect(Result.Flag.class, done).value())
                 : legacy.offer(bodies);
         stored.whenComplete((kept, error) -> result.complete(

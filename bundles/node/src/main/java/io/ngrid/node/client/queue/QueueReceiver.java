@@ -140,7 +140,7 @@ final class QueueReceiver<E> {
                 }
                 settle(
                         guard.mayReject(e)
-                                ? new DeliveryAction.Reject(id, DeliveryAction.shortened(e.getMessage()))
+                                ? new DeliveryAction.Reject(id, DeliveryAction.truncateReason(e.getMessage()))
                                 : new DeliveryAction.Nack(id, 0, false, ""));
             }
         }
@@ -170,7 +170,7 @@ final class QueueReceiver<E> {
             settle(
                     sequence == interrupted
                             ? new DeliveryAction.Nack(
-                                    id, RETRY_DELAY_NANOS, true, DeliveryAction.shortened(failure.getMessage()))
+                                    id, RETRY_DELAY_NANOS, true, DeliveryAction.truncateReason(failure.getMessage()))
                             : new DeliveryAction.Nack(id, 0, false, ""));
         }
     }

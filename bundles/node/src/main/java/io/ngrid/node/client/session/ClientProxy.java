@@ -291,7 +291,7 @@ public final class ClientProxy {
      * Called when this node has applied a command that is on W disks. Writes of this proxy in it complete without the
      * leader's response, which may arrive later [R5].
      *
-     * @param outcome must be {@linkplain Outcome#isWhole whole}
+     * @param outcome must be {@linkplain Outcome#isSelfContained whole}
      */
     public void onApplied(byte[] command, Outcome outcome, long nowNanos) {
         CommandCodec.Operations operations = connection.isClosed() ? null : CommandCodec.operations(command);

@@ -195,7 +195,7 @@ public final class EventLoopClient implements GridClient {
     @Override
     public long changedIndex() {
         GridState state = inbox.state();
-        return state == null ? 0 : state.deleted().changedIndex();
+        return state == null ? 0 : state.tombstones().changedIndex();
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
 
     /** Whether this is a blocking call, and the result shows that it found no element or no capacity. */
     boolean hasToWait(GridClient.WriteResult result) {
-        return waits() && result.result().isVain();
+        return waits() && result.result().isNoOp();
     }
 
     boolean isInFlight() {

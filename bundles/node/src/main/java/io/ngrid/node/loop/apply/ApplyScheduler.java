@@ -123,7 +123,7 @@ public final class ApplyScheduler {
      */
     private static boolean isBrief(LogEntry entry) {
         return switch (entry.kind()) {
-            case COMMAND -> CommandCodec.isBrief(entry.payload());
+            case COMMAND -> CommandCodec.isCheap(entry.payload());
             case NO_OP -> EpochStart.bridgedBy(entry) == 0; // otherwise it extends every lease
             case TICK -> true;
             default -> false;

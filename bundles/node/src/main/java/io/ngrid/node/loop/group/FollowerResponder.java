@@ -36,7 +36,7 @@ final class FollowerResponder {
             pending.remove(); // the leader has already responded
         }
         for (AppliedCommand command : commands) {
-            if (!command.outcome().isWhole()) {
+            if (!command.outcome().isSelfContained()) {
                 continue;
             }
             if (command.index() <= answerableIndex) {

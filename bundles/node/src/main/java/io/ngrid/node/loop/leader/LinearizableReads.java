@@ -97,7 +97,7 @@ final class LinearizableReads {
         } else if (pending.request instanceof Request.Read read && seesEarlierWrites(read, state)) {
             remove(pending, read);
             Query query = read.query();
-            GridState current = query.asksForTimes() ? state.at(log.time()) : state;
+            GridState current = query.isTimeDependent() ? state.at(log.time()) : state;
             responses.send(pending.from, read, current.query(query), pending.index);
         }
     }

@@ -80,7 +80,7 @@ final class ProposalTracker {
                 Outcome outcome = outcomes.get(next).outcome();
                 proposal.outcome = outcome;
                 boolean noOp = outcome instanceof Outcome.Executed executed
-                        && executed.result().isVain();
+                        && executed.result().isNoOp();
                 wakes.applied(proposal.wake, noOp, now);
             }
         }
@@ -93,7 +93,7 @@ final class ProposalTracker {
             appended.remove();
             if (head.from != null) {
                 limiter.release(head);
-                if (head.outcome.isWhole() && log.isKnownTo(head.from, head.index)) {
+                if (head.outcome.isSelfContained() && log.isKnownTo(head.from, head.index)) {
                     head.dueNanos = now + DEFERRAL_NANOS;
                     deferred.add(head);
                 } else {

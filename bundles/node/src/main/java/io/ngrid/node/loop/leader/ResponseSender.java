@@ -130,7 +130,7 @@ final class ResponseSender {
         }
         List<Long> rest = result.elements().subList(from, result.elements().size());
         bodies.read(
-                result.queueOfElements(),
+                result.elementQueue(),
                 rest,
                 MAX_BODIES_BYTES,
                 found -> {

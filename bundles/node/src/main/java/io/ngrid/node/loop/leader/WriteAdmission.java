@@ -37,7 +37,7 @@ final class WriteAdmission {
         if (stalled != null) {
             return stalled;
         }
-        return settled ? null : rejection(RejectReason.STORAGE_FULL, memory.refusal(state, action));
+        return settled ? null : rejection(RejectReason.STORAGE_FULL, memory.rejection(state, action));
     }
 
     /** The rejection for all proposals while fewer than W voters are reachable [E5], otherwise null. */

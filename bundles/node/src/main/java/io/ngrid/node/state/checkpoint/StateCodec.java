@@ -70,13 +70,13 @@ public final class StateCodec {
             header.varint(state.sessions().size());
             header.varint(state.ended().size());
             if (second) {
-                names(header, state.deleted().queues());
-                names(header, state.deleted().maps());
-                header.varint(state.deleted().changedIndex());
+                names(header, state.tombstones().queues());
+                names(header, state.tombstones().maps());
+                header.varint(state.tombstones().changedIndex());
             }
             if (format == THIRD_FORMAT) {
-                header.varint(state.agenda().graceStart());
-                header.varint(state.agenda().graceEnd());
+                header.varint(state.expiry().graceStart());
+                header.varint(state.expiry().graceEnd());
                 header.varint(state.producers().last().size());
             }
         }));
@@ -185,7 +185,7 @@ public final class StateCodec {
     public static GridState read(DataInput in) throws IOException {
         Header header = readHeader(in);
         Map<String, QueueState> queues = TreeMap.empty();
-        ExpiryIndex agenda = new ExpiryIndex(ExpiryIndex.EMPTY.dues(), header.graceStart(), header.graceEnd(), 0);
+        ExpiryIndex agenda = new ExpiryIndex(ExpiryIndex.EMPTY.deadlines(), header.graceStart(), header.graceEnd(), 0);
         QueueCodec queueCodec = new QueueCodec();
         for (long i = 0; i < header.queues(); i++) {
             QueueState queue = header.hasDeliveries() ? queueCodec.read(in) : readQueue(block(in));

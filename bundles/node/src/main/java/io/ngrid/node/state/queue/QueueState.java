@@ -70,13 +70,13 @@ public record QueueState(
     }
 
     /** The number of elements, including in-flight and delayed ones. */
-    public long present() {
+    public long totalSize() {
         return size() + deliveries.held().all();
     }
 
     /** The number of elements that fit without dropping any. */
     public long room() {
-        return settings.capacity() - present();
+        return settings.capacity() - totalSize();
     }
 
     /** Whether elements with the given total size fit without dropping any. */

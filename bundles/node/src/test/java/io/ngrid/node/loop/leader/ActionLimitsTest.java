@@ -174,7 +174,7 @@ class ActionLimitsTest {
         /** Sets only the counter, because two million real elements for each cell of the table would take minutes. */
         Cluster holding(long held) {
             GridState real = script.state();
-            ExpiryIndex agenda = new ExpiryIndex(real.agenda().dues(), 0, 0, held);
+            ExpiryIndex agenda = new ExpiryIndex(real.expiry().deadlines(), 0, 0, held);
             script.requests.applied(
                     new GridState(
                             real.appliedIndex(),
@@ -186,7 +186,7 @@ class ActionLimitsTest {
                             real.maps(),
                             real.sessions(),
                             real.ended(),
-                            real.deleted(),
+                            real.tombstones(),
                             real.used(),
                             agenda,
                             real.producers(),

@@ -83,9 +83,9 @@ public class StateCodecTest {
                 state.maps(),
                 shuffled,
                 state.ended(),
-                state.deleted(),
+                state.tombstones(),
                 state.used(),
-                state.agenda(),
+                state.expiry(),
                 state.producers(),
                 state.hash());
         assertThat(write(same)).isEqualTo(write(state));
