@@ -164,7 +164,7 @@ class MembersTest extends ThreeNodeFixture {
         cluster.node(2).crash(Loss.NONE);
         cluster.time().runUntil(change::isDone, 20 * SECOND);
         assertThat(change).isCompletedExceptionally();
-        assertThatThrownBy(() -> cluster.await(change)).hasMessageContaining("the change was taken back");
+        assertThatThrownBy(() -> cluster.await(change)).hasMessageContaining("the change was reverted");
         assertThat(configuration()).isEqualTo(before);
         cluster.time().runUntil(() -> cluster.node(1).is(NodeState.FOLLOWER), 20 * SECOND);
         offer(cluster.node(1), 1);

@@ -64,7 +64,7 @@ class PowerCutTest {
             cluster.network().link(other.id(), leader.id()).heal();
         }
         cluster.time().runUntil(() -> leader.is(NodeState.DEGRADED), 20 * SECOND);
-        assertThat(leader.status().reason()).contains("a power cut has taken writes");
+        assertThat(leader.status().reason()).contains("a power failure made other nodes lose writes");
         assertAllAgree();
     }
 
