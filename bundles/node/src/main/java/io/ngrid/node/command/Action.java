@@ -69,10 +69,6 @@ public sealed interface Action
         return null;
     }
 
-    default String takesFrom() {
-        return java.util.Objects.requireNonNullElse(sourceQueue(), "");
-    }
-
     static long totalBytes(List<byte[]> parts) {
         long bytes = 0;
         for (int i = 0, count = parts.size(); i < count; i++) { // on the hot path, so avoid an iterator

@@ -83,7 +83,7 @@ class ClusterLoaderTest {
         return ((NodeView) node).importLines(file(lines), append, line -> {});
     }
 
-    private void assertRefused(String lines, String message) {
+    private void assertRejected(String lines, String message) {
         List<QueueSettings> queues = node.queues();
         assertThatThrownBy(() -> load(lines, false))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -110,7 +110,7 @@ class ClusterLoaderTest {
     }
 
     @Test
-    void anExportThatIsCutAtAnyByteIsRefused() throws IOException {
+    void rejectsExportTruncatedAtAnyByte() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         NGridBackups.export(
                 backupOf("{'queue':'a','codec':'string'}\n" + QUEUE + ELEMENT + DEAD + MAP + ENTRY + PRODUCER),
@@ -120,32 +120,33 @@ class ClusterLoaderTest {
                 line -> {});
         String export = out.toString(StandardCharsets.UTF_8).strip();
         for (int length = 0; length < export.length(); length++) {
-            assertRefused(export.substring(0, length), ", line ");
+            assertRejected(export.substring(0, length), ", line ");
         }
         assertThat(load(export, false))
-                .isEqualTo("put here: queue a = 0, queue q = 1, queue q.dlq = 1, map m = 1, producers = 1");
+                .isEqualTo("loaded: queue a = 0, queue q = 1, queue q.dlq = 1, map m = 1, producers = 1");
     }
 
     @Test
     void invalidInputChangesNothing() {
-        assertRefused("\uFEFF \n", "the file is empty");
+        assertRejected("\uFEFF \n", "the file is empty");
         for (String line : List.of(QUEUE, QUEUE + ELEMENT, QUEUE + DEAD, MAP, MAP + ENTRY, PRODUCER)) {
-            assertRefused(line.replaceFirst("}\n$", ",'capcity':3}"), "unknown member capcity; allowed in this line: ");
+            assertRejected(
+                    line.replaceFirst("}\n$", ",'capcity':3}"), "unknown member capcity; allowed in this line: ");
         }
-        assertRefused(QUEUE.replace("}", ",'strict':'yes'}"), "strict = yes is not allowed");
-        assertRefused(QUEUE.replace("}", ",'maxDeliveries':4294967297}"), "at most 2147483647");
-        assertRefused(QUEUE + ELEMENT.replace("}", ",'delay':'1h'}"), "an ISO 8601 duration");
-        assertRefused(QUEUE + ELEMENT.replace("}", ",'delay':'P367D'}"), "from 0 to 366 days");
-        assertRefused(QUEUE + ELEMENT.replace("}", ",'ttl':'PT1H'}"), "has no elementTtl");
-        assertRefused(
+        assertRejected(QUEUE.replace("}", ",'strict':'yes'}"), "strict = yes is not allowed");
+        assertRejected(QUEUE.replace("}", ",'maxDeliveries':4294967297}"), "at most 2147483647");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'delay':'1h'}"), "an ISO 8601 duration");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'delay':'P367D'}"), "from 0 to 366 days");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'ttl':'PT1H'}"), "has no elementTtl");
+        assertRejected(
                 QUEUE.replace("}", ",'elementTtl':'PT1H'}") + ELEMENT.replace("}", ",'delay':'PT2H'}"),
                 "would expire first");
-        assertRefused(QUEUE + ELEMENT.replace("element", "elemnt"), "has [queue, elemnt]");
-        assertRefused(QUEUE + ELEMENT.substring(0, 9), "The file is cut short");
-        assertRefused(QUEUE + ELEMENT + QUEUE + ELEMENT, "queue q occurs twice");
-        assertRefused(QUEUE + ELEMENT.replace("'a'", "'" + "a".repeat((8 << 20) + 1) + "'"), "8 MiB");
-        assertRefused("{'export':3}", "requires a newer version");
-        assertRefused(
+        assertRejected(QUEUE + ELEMENT.replace("element", "elemnt"), "has [queue, elemnt]");
+        assertRejected(QUEUE + ELEMENT.substring(0, 9), "The file is cut short");
+        assertRejected(QUEUE + ELEMENT + QUEUE + ELEMENT, "queue q occurs twice");
+        assertRejected(QUEUE + ELEMENT.replace("'a'", "'" + "a".repeat((8 << 20) + 1) + "'"), "8 MiB");
+        assertRejected("{'export':3}", "requires a newer version");
+        assertRejected(
                 QUEUE
                         + MAP
                         + IntStream.range(0, 2_000)
@@ -156,11 +157,11 @@ class ClusterLoaderTest {
 
     @ParameterizedTest
     @CsvSource({"capacity,reject", "capacity,drop-oldest", "capacityBytes,reject", "capacityBytes,drop-oldest"})
-    void aQueueThatIsTooSmallIsRefused(String bound, String policy) throws IOException {
+    void rejectsQueueThatIsTooSmall(String bound, String policy) throws IOException {
         String small = QUEUE.replace("}", ",'" + bound + "':1500,'fullPolicy':'" + policy + "'}");
-        assertRefused(small + ELEMENT.repeat(1_501), "queue q is too small");
+        assertRejected(small + ELEMENT.repeat(1_501), "queue q is too small");
         load(small, false);
-        assertRefused(QUEUE + ELEMENT.repeat(1_501), "enlarge it with ngrid:queue-set");
+        assertRejected(QUEUE + ELEMENT.repeat(1_501), "enlarge it with ngrid:queue-set");
         load(QUEUE + ELEMENT.repeat(1_500), false);
         assertThat(queue("q").size()).isEqualTo(1_500);
     }
@@ -176,16 +177,16 @@ class ClusterLoaderTest {
     @Test
     void delayedElementsAndDeadLettersCountAsContent() throws IOException {
         load(QUEUE + DEAD, false);
-        assertRefused(QUEUE + DEAD, "queue q.dlq is not empty");
+        assertRejected(QUEUE + DEAD, "queue q.dlq is not empty");
         queue("q").offerDelayed("later", Duration.ofHours(1));
-        assertRefused(QUEUE + ELEMENT, "queue q is not empty");
+        assertRejected(QUEUE + ELEMENT, "queue q is not empty");
     }
 
     @Test
     void anExistingQueueAdoptsSettingsOnlyWhileEmptyAndDifferencesAreReported() throws IOException {
         load(QUEUE.replace("}", ",'maxDeliveries':5}"), false);
         assertThat(load(QUEUE.replace("}", ",'maxDeliveries':3,'strict':true}") + ELEMENT, false))
-                .isEqualTo("put here: queue q = 1; queue q keeps its max.deliveries = 5 (source: 3)");
+                .isEqualTo("loaded: queue q = 1; queue q keeps its max.deliveries = 5 (source: 3)");
         assertThat(load(QUEUE.replace("}", ",'elementTtl':'PT1S'}"), true))
                 .contains("keeps its element.ttl = none (source: PT1S)", "keeps its strict order = true");
         assertThat(load(MAP + ENTRY + ENTRY, false)).contains("1 of these entries replaced an earlier one");
@@ -198,17 +199,17 @@ class ClusterLoaderTest {
                         QUEUE + ELEMENT + "{'queue':'q.dlq','codec':'" + codec
                                 + "'}\n{'queue':'q.dlq','elementBase64':'ZA=='}",
                         false))
-                .isEqualTo("put here: queue q = 1, queue q.dlq = 1");
+                .isEqualTo("loaded: queue q = 1, queue q.dlq = 1");
         assertThat(queue("q").redrive(9)).isEqualTo(1);
         assertThat(queue("q")).containsExactly("a", "d");
     }
 
     @Test
-    void aSelectedQueueBringsItsDeadLettersAndNoProducers() throws IOException {
+    void selectedQueueIncludesDeadLettersButNoProducers() throws IOException {
         Path backup = backupOf(QUEUE.replace("}", ",'deadLetterQueue':'failed'}") + DEAD + ELEMENT + PRODUCER);
-        assertThat(restore(backup, "failed", null)).isEqualTo("put here: queue q = 0, queue failed = 1");
-        assertThat(restore(backup, "failed", "plain")).isEqualTo("put here: queue plain = 1");
-        assertThat(restore(backup, "q", "copy")).isEqualTo("put here: queue copy = 1, queue copy.dlq = 1");
+        assertThat(restore(backup, "failed", null)).isEqualTo("loaded: queue q = 0, queue failed = 1");
+        assertThat(restore(backup, "failed", "plain")).isEqualTo("loaded: queue plain = 1");
+        assertThat(restore(backup, "q", "copy")).isEqualTo("loaded: queue copy = 1, queue copy.dlq = 1");
         queue("copy").redrive(9);
         queue("copy").offer("new", new OperationId("p", 7));
         assertThat(queue("copy")).containsExactly("d", "a", "new");
@@ -254,7 +255,7 @@ class ClusterLoaderTest {
 
     @ParameterizedTest
     @CsvSource({"0", "3", "5"})
-    void anOlderClusterLoadsPlainDataAndRefusesTheRest(int level) throws IOException {
+    void olderClusterLoadsPlainDataAndRejectsTheRest(int level) throws IOException {
         assertThat(dryRun(level, QUEUE + ELEMENT + (QUEUE + ELEMENT).replace("'q'", "'q.dlq'") + MAP + ENTRY))
                 .isEqualTo("queue q = 1, queue q.dlq = 1, map m = 1");
         for (String lines : List.of(QUEUE + DEAD, MAP + ENTRY.replace("}", ",'ttl':'PT1H'}"), PRODUCER)) {

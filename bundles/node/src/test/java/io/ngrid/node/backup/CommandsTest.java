@@ -28,7 +28,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the scripts run, as processes of their own with no more jars than the scripts give them: no logging, for one. */
+/**
+ * Runs the command-line tools as separate processes with only the jars that the scripts provide, which exclude logging.
+ */
 class CommandsTest {
     private record Result(int exit, String output) {
         String last() {
@@ -42,7 +44,7 @@ class CommandsTest {
     private Path data;
 
     @BeforeEach
-    void aNodeThatHasRun() {
+    void createDataDirectory() {
         data = home.resolve("data");
         try (NGridNode node = start(data)) {
             node.queue("q", Codecs.string()).addAll(List.of("a", "b"));
@@ -111,7 +113,7 @@ class CommandsTest {
         assertThat(again.last()).startsWith("restore: FAILED " + restored + " is not empty");
     }
 
-    private static String lastOf(OutputStream out, Object... arguments) {
+    private static String lastLineOfExport(OutputStream out, Object... arguments) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         String[] texts = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
         boolean done = ExportCommand.run(texts, out, new PrintStream(err, true, StandardCharsets.UTF_8));
@@ -121,27 +123,28 @@ class CommandsTest {
     }
 
     @Test
-    void whatIsWrongIsSaidInTheLastLine() {
-        OutputStream nowhere = OutputStream.nullOutputStream();
-        assertThat(lastOf(nowhere)).startsWith("export: FAILED usage: ngrid-export ");
-        assertThat(lastOf(nowhere, "--que", data)).isEqualTo("export: FAILED there is no option --que");
-        assertThat(lastOf(nowhere, data, "--queue")).isEqualTo("export: FAILED --queue needs a value");
-        assertThat(lastOf(nowhere, data, "--classpath", "no.jar"))
+    void reportsErrorsInTheLastLine() {
+        OutputStream discard = OutputStream.nullOutputStream();
+        assertThat(lastLineOfExport(discard)).startsWith("export: FAILED usage: ngrid-export ");
+        assertThat(lastLineOfExport(discard, "--que", data)).isEqualTo("export: FAILED unknown option --que");
+        assertThat(lastLineOfExport(discard, data, "--queue")).isEqualTo("export: FAILED --queue needs a value");
+        assertThat(lastLineOfExport(discard, data, "--classpath", "no.jar"))
                 .isEqualTo("export: FAILED --classpath: no.jar does not exist");
-        assertThat(lastOf(nowhere, data, "--map", "none"))
-                .isEqualTo("export: FAILED there is no map none in it; there are: m");
-        assertThat(lastOf(nowhere, home.resolve("none"))).contains("does not exist: name a backup");
-        assertThat(lastOf(nowhere, data, "--checkpoint", "--queue", "q")).contains("there is no queue q in it");
+        assertThat(lastLineOfExport(discard, data, "--map", "none"))
+                .isEqualTo("export: FAILED there is no map none in the saved data; available: m");
+        assertThat(lastLineOfExport(discard, home.resolve("none"))).contains("does not exist: name a backup");
+        assertThat(lastLineOfExport(discard, data, "--checkpoint", "--queue", "q"))
+                .contains("there is no queue q in the saved data");
     }
 
     @Test
-    void aFullDiskBehindTheOutputIsAFailure() {
+    void failsWhenOutputDiskIsFull() {
         OutputStream full = new OutputStream() {
             @Override
             public void write(int b) throws IOException {
                 throw new IOException("No space left on device");
             }
         };
-        assertThat(lastOf(full, data)).startsWith("export: FAILED ").endsWith("No space left on device");
+        assertThat(lastLineOfExport(full, data)).startsWith("export: FAILED ").endsWith("No space left on device");
     }
 }

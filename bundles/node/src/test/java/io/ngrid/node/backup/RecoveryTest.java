@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps of a recovery, with a crash between any two of them [M7]. */
+/** A forced recovery with a crash between any two of its steps [M7]. */
 class RecoveryTest {
     private static final Set<String> CHANGES = Set.of("rename", "delete", "createDirectory", "forceDirectory");
     private static final LogPosition FAR = new LogPosition(100, 100);
@@ -47,7 +47,7 @@ class RecoveryTest {
     private final Random random = new Random(7);
 
     @BeforeEach
-    void makeANode() throws Exception {
+    void createDataDirectory() throws Exception {
         NGridConfig config = Timeouts.config()
                 .nodeId("node-1")
                 .port(Ports.free(1)[0])
@@ -70,28 +70,28 @@ class RecoveryTest {
         return copy;
     }
 
-    /** What is in a directory. */
-    private record Seen(Identity identity, long elements) {}
+    /** The identity and the number of elements in a data directory. */
+    private record Summary(Identity identity, long elements) {}
 
-    private Seen look(Path data) {
+    private Summary inspect(Path data) {
         try (SavedGrid grid = SavedGrid.open(storage, data, true, file -> {})) {
             grid.requireIntact();
-            return new Seen(
+            return new Summary(
                     grid.identity(), grid.state().queues().get("q").get().size());
         }
     }
 
     @Test
     void aCrashBetweenAnyTwoStepsLeavesTheOldClusterOrTheNewOne() throws Exception {
-        Seen old = look(directory.resolve("original"));
+        Summary old = inspect(directory.resolve("original"));
         boolean crashed = true;
         int steps = 0;
         while (crashed) {
             Path data = copy("crash-" + steps);
             Recovery.request(storage, data, FAR, 50);
-            Dying dying = new Dying(steps);
+            CrashingStorage crashing = new CrashingStorage(steps);
             try {
-                Recovery.openDisk(dying, data, random).close();
+                Recovery.openDisk(crashing, data, random).close();
                 crashed = false;
             } catch (IOException e) {
                 assertThat(e).hasMessage("crash");
@@ -102,11 +102,11 @@ class RecoveryTest {
             try (Storage opened = storage.open(storage.disk(data), options, random)) {
                 assertThat(opened.verify(file -> {}).corrupt()).isZero();
             }
-            Seen now = look(data);
+            Summary now = inspect(data);
             assertThat(now.elements()).as("after %s steps", steps).isEqualTo(2);
             assertThat(now.identity().cluster()).isNotEqualTo(old.identity().cluster());
             assertThat(now.identity().storage()).isNotEqualTo(old.identity().storage());
-            assertThat(look(data.resolve("given-up/" + old.identity().cluster())))
+            assertThat(inspect(data.resolve("given-up/" + old.identity().cluster())))
                     .isEqualTo(old);
             assertThat(Files.readAllLines(data.resolve("recovered"))).hasSize(1);
             assertThat(data.resolve("recovery")).doesNotExist();
@@ -117,25 +117,25 @@ class RecoveryTest {
     }
 
     @Test
-    void anOutdatedWishChangesNothing() throws Exception {
+    void ignoresStaleRequest() throws Exception {
         Path data = directory.resolve("original");
-        Seen old = look(data);
+        Summary old = inspect(data);
         Recovery.request(storage, data, FAR, 50, Instant.now().minus(Duration.ofHours(2)));
         Recovery.openDisk(storage, data, random).close();
-        assertThat(look(data)).isEqualTo(old);
+        assertThat(inspect(data)).isEqualTo(old);
 
         Recovery.request(storage, data, new LogPosition(1, 1), 50); // a leader has added entries since
         Recovery.openDisk(storage, data, random).close();
-        assertThat(look(data)).isEqualTo(old);
+        assertThat(inspect(data)).isEqualTo(old);
         assertThat(data.resolve("recovery")).doesNotExist();
         assertThat(data.resolve("recovered")).doesNotExist();
     }
 
-    /** Its disk fails for good after some changes, as if the process had ended there. */
-    private final class Dying implements StorageFactory {
+    /** A factory whose disk fails permanently after a number of changes, which simulates a crash. */
+    private final class CrashingStorage implements StorageFactory {
         private int left;
 
-        Dying(int changes) {
+        CrashingStorage(int changes) {
             left = changes;
         }
 

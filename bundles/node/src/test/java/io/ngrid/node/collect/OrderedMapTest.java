@@ -32,7 +32,7 @@ class OrderedMapTest {
                 map = map.remove(key);
                 model.remove(key);
             }
-            assertThat(list(before.iterator())).isEqualTo(entries); // nobody changes a value
+            assertThat(list(before.iterator())).isEqualTo(entries); // earlier versions are unchanged
             assertThat(map.get(key)).isEqualTo(model.get(key));
         }
         assertThat(map.size()).isEqualTo(model.size());

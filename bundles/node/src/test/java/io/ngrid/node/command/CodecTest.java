@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class CodecTest {
     @Property
-    void H11_commandsComeBackEqual(@ForAll long seed) {
+    void H11_commandsRoundTrip(@ForAll long seed) {
         Command command = new Samples(seed).command();
         assertSame(CommandCodec.decode(CommandCodec.encode(command)), command);
     }
 
     @Property
-    void H11_resultsQueriesAndAnswersComeBackEqual(@ForAll long seed) {
+    void H11_resultsQueriesAndAnswersRoundTrip(@ForAll long seed) {
         Samples samples = new Samples(seed);
         Result result = samples.result();
         assertSame(ResultCodec.read(reader(ByteWriter.encode(out -> ResultCodec.write(out, result)))), result);
@@ -32,27 +32,27 @@ class CodecTest {
     }
 
     @Property
-    void numbersComeBackEqual(@ForAll long number) {
+    void varintsRoundTrip(@ForAll long number) {
         assertThat(reader(ByteWriter.encode(out -> out.varint(number))).varint())
                 .isEqualTo(number);
     }
 
     @Property
-    void aCommandCutShortIsRefused(@ForAll long seed) {
+    void rejectsTruncatedOrPaddedCommand(@ForAll long seed) {
         byte[] bytes = CommandCodec.encode(new Samples(seed).command());
         for (int length = 0; length < bytes.length; length++) {
-            byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatIllegalArgumentException().isThrownBy(() -> CommandCodec.decode(cut));
+            byte[] truncated = Arrays.copyOf(bytes, length);
+            assertThatIllegalArgumentException().isThrownBy(() -> CommandCodec.decode(truncated));
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> CommandCodec.decode(Arrays.copyOf(bytes, bytes.length + 1)));
     }
 
     @Property
-    void spoiledBytesGiveACommandOrIllegalArgument(
-            @ForAll long seed, @ForAll @IntRange(max = 1000) int at, @ForAll byte spoil) {
+    void corruptBytesDecodeOrThrowIllegalArgument(
+            @ForAll long seed, @ForAll @IntRange(max = 1000) int at, @ForAll byte corruptByte) {
         byte[] bytes = CommandCodec.encode(new Samples(seed).command());
-        bytes[at % bytes.length] = spoil;
+        bytes[at % bytes.length] = corruptByte;
         try {
             CommandCodec.decode(bytes);
         } catch (IllegalArgumentException e) {
@@ -61,7 +61,7 @@ class CodecTest {
     }
 
     @Test
-    void aLengthBeyondTheEndAllocatesNothing() {
+    void rejectsLengthBeyondInputBeforeAllocating() {
         byte[] bytes = ByteWriter.encode(out -> out.varint(Integer.MAX_VALUE));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> reader(bytes).bytes())
@@ -79,9 +79,9 @@ class CodecTest {
     }
 
     @Test
-    void listsAndStringsHaveALimit() {
-        List<byte[]> most = java.util.Collections.nCopies(ByteWriter.MAX_COUNT, new byte[0]);
-        assertThatCode(() -> ByteWriter.encode(out -> out.arrays(most))).doesNotThrowAnyException();
+    void limitsListAndStringSizes() {
+        List<byte[]> largest = java.util.Collections.nCopies(ByteWriter.MAX_COUNT, new byte[0]);
+        assertThatCode(() -> ByteWriter.encode(out -> out.arrays(largest))).doesNotThrowAnyException();
         List<byte[]> tooMany = java.util.Collections.nCopies(ByteWriter.MAX_COUNT + 1, new byte[0]);
         assertThatIllegalArgumentException().isThrownBy(() -> ByteWriter.encode(out -> out.arrays(tooMany)));
         String longest = "x".repeat(ByteWriter.MAX_STRING);
@@ -99,7 +99,7 @@ class CodecTest {
     }
 
     @Test
-    void numbersBeyond64BitsAreRefused() {
+    void rejectsNumbersBeyond64Bits() {
         byte[] bytes = new byte[11];
         Arrays.fill(bytes, (byte) 0xFF);
         assertThatIllegalArgumentException()
@@ -111,25 +111,25 @@ class CodecTest {
     }
 
     @Test
-    void sequencesOfOperationsAreInRange() {
-        for (long wrong : new long[] {0, -1, ByteReader.MAX_SEQUENCE + 1}) {
+    void rejectsOperationSequencesOutOfRange() {
+        for (long invalid : new long[] {0, -1, ByteReader.MAX_SEQUENCE + 1}) {
             Action action = new QueueAction.Clear("q");
             UUID session = new UUID(1, 2);
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> CommandCodec.decode(
-                            CommandCodec.encode(new Command.Execute(session, wrong, 1, List.of(), List.of(), action))));
-            assertThatIllegalArgumentException()
-                    .isThrownBy(() -> CommandCodec.decode(
-                            CommandCodec.encode(new Command.Execute(session, 1, wrong, List.of(), List.of(), action))));
+                    .isThrownBy(() -> CommandCodec.decode(CommandCodec.encode(
+                            new Command.Execute(session, invalid, 1, List.of(), List.of(), action))));
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> CommandCodec.decode(CommandCodec.encode(
-                            new Command.Execute(session, 1, 1, List.of(wrong), List.of(), action))));
+                            new Command.Execute(session, 1, invalid, List.of(), List.of(), action))));
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> CommandCodec.decode(CommandCodec.encode(
+                            new Command.Execute(session, 1, 1, List.of(invalid), List.of(), action))));
         }
     }
 
-    /** The layout is stored: a change of these bytes needs a new version. */
+    /** This format is stored, so changing these bytes requires a new version. */
     @Test
-    void theLayoutOfACommandIsFixed() {
+    void commandEncodingIsStable() {
         Command offer = new Command.Execute(
                 new UUID(1, 2),
                 7,

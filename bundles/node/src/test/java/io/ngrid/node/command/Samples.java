@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Random values of every kind, from a seed. */
+/** Generates random commands, results, queries and answers from a seed. */
 public final class Samples {
     private final Random random;
 
@@ -40,7 +40,7 @@ public final class Samples {
         };
     }
 
-    /** Some that may share an entry. */
+    /** A non-empty list of batchable actions. */
     public List<Action> operations() {
         List<Action> operations = new ArrayList<>();
         while (operations.isEmpty() || random.nextInt(5) > 0) {

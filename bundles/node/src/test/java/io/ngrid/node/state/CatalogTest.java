@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Queues and maps are deleted, created again, and get other settings. */
+/** Deleting, recreating and reconfiguring queues and maps. */
 class CatalogTest {
     private static final Result DONE = new Result.Done();
 
@@ -28,7 +28,7 @@ class CatalogTest {
 
     @BeforeEach
     void raise() {
-        grid.raise(FeatureLevel.LATEST);
+        grid.upgradeTo(FeatureLevel.LATEST);
     }
 
     private static QueueSettings queue(String codec, long capacity) {
@@ -39,22 +39,22 @@ class CatalogTest {
         return new CatalogAction.DeleteQueue("q", "q.dlq", force);
     }
 
-    private Reason refusal(Action action) {
+    private Reason rejection(Action action) {
         return ((Result.Failed) grid.run(action)).reason();
     }
 
     @Test
-    void aDeletedQueueComesBackOnlyWhenSomebodyCreatesItExplicitly() {
+    void deletedQueueIsRecreatedOnlyExplicitly() {
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         grid.run(offer("q", "a", "b"));
-        assertThat(refusal(deleteQueue(false))).isEqualTo(Reason.NOT_EMPTY);
+        assertThat(rejection(deleteQueue(false))).isEqualTo(Reason.NOT_EMPTY);
         assertThat(grid.run(deleteQueue(true))).isEqualTo(DONE);
         assertThat(grid.state.queues()).isEmpty();
         assertThat(grid.bodies.size()).isZero();
 
-        assertThat(refusal(offer("q", "c"))).isEqualTo(Reason.UNKNOWN_NAME);
-        assertThat(refusal(new CatalogAction.CreateQueue(queue("bytes", 10)))).isEqualTo(Reason.DELETED);
-        assertThat(refusal(deleteQueue(true))).isEqualTo(Reason.UNKNOWN_NAME);
+        assertThat(rejection(offer("q", "c"))).isEqualTo(Reason.UNKNOWN_NAME);
+        assertThat(rejection(new CatalogAction.CreateQueue(queue("bytes", 10)))).isEqualTo(Reason.DELETED);
+        assertThat(rejection(deleteQueue(true))).isEqualTo(Reason.UNKNOWN_NAME);
 
         assertThat(grid.run(new CatalogAction.DefineQueue(queue("string", 5), false)))
                 .isEqualTo(DONE);
@@ -63,9 +63,9 @@ class CatalogTest {
     }
 
     @Test
-    void deadLettersOfOldGoWithTheirQueueAndMayComeAgain() {
+    void legacyDeadLetterQueueIsDeletedWithoutTombstone() {
         TestGrid grid = TestGrid.withSession();
-        grid.raise(FeatureLevel.BATCHES);
+        grid.upgradeTo(FeatureLevel.BATCHES);
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         QueueSettings letters = QueueSettings.of("q.dlq", "bytes");
         grid.run(new CatalogAction.CreateQueue(letters));
@@ -78,22 +78,22 @@ class CatalogTest {
     }
 
     @Test
-    void deadLettersComeAndGoWithTheirQueueOnly() {
-        assertThat(refusal(new CatalogAction.CreateQueue(QueueSettings.of("q.dlq", "bytes"))))
+    void deadLetterQueueIsCreatedAndDeletedOnlyWithItsSource() {
+        assertThat(rejection(new CatalogAction.CreateQueue(QueueSettings.of("q.dlq", "bytes"))))
                 .isEqualTo(Reason.OTHER_SETTINGS);
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         assertThat(grid.state.queues().keySet()).containsExactly("q", "q.dlq");
-        assertThat(refusal(offer("q.dlq", "a"))).isEqualTo(Reason.NOT_ALLOWED);
-        assertThat(refusal(new CatalogAction.DeleteQueue("q.dlq", "", true))).isEqualTo(Reason.NOT_ALLOWED);
+        assertThat(rejection(offer("q.dlq", "a"))).isEqualTo(Reason.NOT_ALLOWED);
+        assertThat(rejection(new CatalogAction.DeleteQueue("q.dlq", "", true))).isEqualTo(Reason.NOT_ALLOWED);
         grid.run(new DeliveryAction.AddDeadLetters("q", List.of(new byte[1]), "cannot be read"));
-        assertThat(refusal(deleteQueue(false))).isEqualTo(Reason.NOT_EMPTY);
+        assertThat(rejection(deleteQueue(false))).isEqualTo(Reason.NOT_EMPTY);
         assertThat(grid.run(deleteQueue(true))).isEqualTo(DONE);
         assertThat(grid.state.queues()).isEmpty();
         assertThat(grid.bodies.size()).isZero();
     }
 
     @Test
-    void whatWasPolledBeforeTheDeletionCanStillBeAnswered() {
+    void polledBodiesSurviveQueueDeletion() {
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         grid.run(offer("q", "a", "b"));
         Result polled = grid.run(poll("q"));
@@ -102,12 +102,12 @@ class CatalogTest {
     }
 
     @Test
-    void theBoundsOfAQueueChangeAnyTimeItsCodecWhileItIsEmpty() {
+    void capacityChangesAnyTimeButCodecOnlyWhileEmpty() {
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 2)));
         grid.run(offer("q", "a", "b"));
-        assertThat(refusal(new CatalogAction.DefineQueue(queue("bytes", 1), true)))
+        assertThat(rejection(new CatalogAction.DefineQueue(queue("bytes", 1), true)))
                 .isEqualTo(Reason.OTHER_SETTINGS);
-        assertThat(refusal(new CatalogAction.DefineQueue(queue("string", 3), true)))
+        assertThat(rejection(new CatalogAction.DefineQueue(queue("string", 3), true)))
                 .isEqualTo(Reason.OTHER_SETTINGS);
         long before = grid.state.tombstones().changedIndex();
         assertThat(grid.run(new CatalogAction.DefineQueue(queue("bytes", 3), true)))
@@ -121,22 +121,22 @@ class CatalogTest {
     }
 
     @Test
-    void aMapIsDeletedAndGetsOtherCodecs() {
+    void mapCanBeDeletedAndRecreatedWithOtherCodecs() {
         MapSettings strings = MapSettings.of("m", "string", "string");
         MapSettings bytes = MapSettings.of("m", "bytes", "bytes");
         grid.run(new CatalogAction.CreateMap(strings));
         grid.run(put("m", "k", "v"));
-        assertThat(refusal(new CatalogAction.DefineMap(bytes, true))).isEqualTo(Reason.OTHER_SETTINGS);
-        assertThat(refusal(new CatalogAction.DeleteMap("m", false))).isEqualTo(Reason.NOT_EMPTY);
+        assertThat(rejection(new CatalogAction.DefineMap(bytes, true))).isEqualTo(Reason.OTHER_SETTINGS);
+        assertThat(rejection(new CatalogAction.DeleteMap("m", false))).isEqualTo(Reason.NOT_EMPTY);
         assertThat(grid.run(new CatalogAction.DeleteMap("m", true))).isEqualTo(DONE);
-        assertThat(refusal(new CatalogAction.CreateMap(strings))).isEqualTo(Reason.DELETED);
+        assertThat(rejection(new CatalogAction.CreateMap(strings))).isEqualTo(Reason.DELETED);
         assertThat(grid.run(new CatalogAction.DefineMap(bytes, false))).isInstanceOf(Result.MapCreated.class);
         assertThat(grid.run(new CatalogAction.DefineMap(strings, true))).isEqualTo(DONE);
         assertThat(grid.state.maps().get("m").get().settings()).isEqualTo(strings);
     }
 
     @Test
-    void belowTheirFeatureLevelTheyAreRefusedAsByAnOldNode() {
+    void rejectsDeletionBelowItsFeatureLevel() {
         TestGrid old = TestGrid.withSession();
         old.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         assertThat(((Result.Failed) old.run(deleteQueue(true))).reason()).isEqualTo(Reason.BAD_COMMAND);
@@ -144,7 +144,7 @@ class CatalogTest {
     }
 
     @Test
-    void theOldestDeletionsAreForgotten() {
+    void evictsOldestTombstones() {
         Tombstones names = IntStream.rangeClosed(1, Tombstones.MAX_NAMES + 1)
                 .boxed()
                 .reduce(Tombstones.NONE, (all, i) -> all.withQueue("q" + i, i), (a, b) -> b);

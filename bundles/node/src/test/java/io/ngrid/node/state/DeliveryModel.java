@@ -6,77 +6,77 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One queue and its dead letters as the rules have them: every element is looked at in every entry. */
+/** A naive reference model of one queue and its dead letters. It scans every element on every entry. */
 final class DeliveryModel {
     static final class Element {
         boolean dead;
-        Status place = Status.READY;
+        Status status = Status.READY;
         int attempts;
-        long end;
+        long deadline;
         long receipt;
     }
 
     final TreeMap<Long, Element> elements = new TreeMap<>();
-    private final int mostDeliveries;
+    private final int maxDeliveries;
     private final boolean strict;
     private final long capacity;
     private final long[] receipts = new long[2];
     private long tail = 1;
     private long time;
-    private long quietSince;
-    private long quietUntil;
+    private long graceStart;
+    private long graceEnd;
     long acked;
     long polled;
     long cleared;
     long offered;
 
-    DeliveryModel(int mostDeliveries, boolean strict, long capacity) {
-        this.mostDeliveries = mostDeliveries;
+    DeliveryModel(int maxDeliveries, boolean strict, long capacity) {
+        this.maxDeliveries = maxDeliveries;
         this.strict = strict;
         this.capacity = capacity;
     }
 
     void entry(long now, boolean isNoOp) {
         if (isNoOp) {
-            quietSince = time < quietUntil ? quietSince : time;
-            quietUntil = now + 5_000_000_000L;
+            graceStart = time < graceEnd ? graceStart : time;
+            graceEnd = now + 5_000_000_000L;
         }
         time = now;
-        if (now < quietUntil) {
+        if (now < graceEnd) {
             return;
         }
         for (Element element : elements.values()) {
-            if (element.place != Status.READY && element.end <= now) {
-                giveBack(element, element.place == Status.IN_FLIGHT, 0);
+            if (element.status != Status.READY && element.deadline <= now) {
+                endAttempt(element, element.status == Status.IN_FLIGHT, 0);
             }
         }
     }
 
-    private static long up(long end) {
-        return (end + 9_999_999) / 10_000_000 * 10_000_000;
+    private static long roundUp(long deadline) {
+        return (deadline + 9_999_999) / 10_000_000 * 10_000_000;
     }
 
-    private void giveBack(Element element, boolean counted, long delay) {
-        boolean over = counted && !element.dead && mostDeliveries > 0 && element.attempts >= mostDeliveries;
+    private void endAttempt(Element element, boolean counted, long delay) {
+        boolean exhausted = counted && !element.dead && maxDeliveries > 0 && element.attempts >= maxDeliveries;
         element.receipt = 0;
-        element.place = delay > 0 && !over ? Status.RETURNED : Status.READY;
-        element.end = up(time + delay);
-        if (over) {
-            bury(element);
+        element.status = delay > 0 && !exhausted ? Status.RETURNED : Status.READY;
+        element.deadline = roundUp(time + delay);
+        if (exhausted) {
+            deadLetter(element);
         }
     }
 
-    private static void bury(Element element) {
+    private static void deadLetter(Element element) {
         element.dead = true;
         element.attempts = 0;
         element.receipt = 0;
-        element.place = Status.READY;
+        element.status = Status.READY;
     }
 
     List<Long> ready(boolean dead) {
         List<Long> ready = new ArrayList<>();
         elements.forEach((sequence, element) -> {
-            if (element.place == Status.READY && element.dead == dead) {
+            if (element.status == Status.READY && element.dead == dead) {
                 ready.add(sequence);
             }
         });
@@ -86,7 +86,7 @@ final class DeliveryModel {
     private boolean isBlocked(boolean dead) {
         return strict
                 && !dead
-                && elements.values().stream().anyMatch(element -> !element.dead && element.place.blocksStrictQueue());
+                && elements.values().stream().anyMatch(element -> !element.dead && element.status.blocksStrictQueue());
     }
 
     private long present() {
@@ -99,8 +99,8 @@ final class DeliveryModel {
         }
         for (int i = 0; i < count; i++) {
             Element element = new Element();
-            element.place = delay > 0 ? Status.DELAYED : Status.READY;
-            element.end = up(time + delay);
+            element.status = delay > 0 ? Status.DELAYED : Status.READY;
+            element.deadline = roundUp(time + delay);
             elements.put(tail++, element);
         }
         offered += count;
@@ -115,13 +115,12 @@ final class DeliveryModel {
         return taken;
     }
 
-    /** Sequences with their attempts. */
+    /** Returns the attempts of the received elements, by sequence. */
     Map<Long, Integer> receive(boolean dead, int max, long lease) {
         Map<Long, Integer> taken = new TreeMap<>();
         for (long sequence : isBlocked(dead) ? List.<Long>of() : ready(dead)) {
             Element element = elements.get(sequence);
-            boolean alone =
-                    !dead && mostDeliveries > 0 && element.attempts > 0 && 2 * element.attempts >= mostDeliveries;
+            boolean alone = !dead && maxDeliveries > 0 && element.attempts > 0 && 2 * element.attempts >= maxDeliveries;
             if (taken.size() == max || alone && !taken.isEmpty()) {
                 break;
             }
@@ -134,8 +133,8 @@ final class DeliveryModel {
         receipts[queue] += taken.isEmpty() ? 0 : 1;
         for (long sequence : taken.keySet()) {
             Element element = elements.get(sequence);
-            element.place = Status.IN_FLIGHT;
-            element.end = up(time + lease);
+            element.status = Status.IN_FLIGHT;
+            element.deadline = roundUp(time + lease);
             element.receipt = receipts[queue];
         }
         return taken;
@@ -145,11 +144,11 @@ final class DeliveryModel {
         Element element = elements.get(sequence);
         if (element == null
                 || element.dead != dead
-                || element.place != Status.IN_FLIGHT
+                || element.status != Status.IN_FLIGHT
                 || element.receipt != receipt) {
             return false;
         }
-        return time < (element.end > quietSince ? Math.max(element.end, quietUntil) : element.end);
+        return time < (element.deadline > graceStart ? Math.max(element.deadline, graceEnd) : element.deadline);
     }
 
     void ack(long sequence) {
@@ -160,20 +159,20 @@ final class DeliveryModel {
     void nack(long sequence, boolean counted, long delay) {
         Element element = elements.get(sequence);
         element.attempts -= counted ? 0 : 1;
-        giveBack(element, counted, delay);
+        endAttempt(element, counted, delay);
     }
 
     void extend(long sequence, long lease) {
         Element element = elements.get(sequence);
-        element.end = Math.max(element.end, up(time + lease));
+        element.deadline = Math.max(element.deadline, roundUp(time + lease));
     }
 
     void reject(long sequence) {
         Element element = elements.get(sequence);
         if (element.dead) {
-            giveBack(element, true, 0);
+            endAttempt(element, true, 0);
         } else {
-            bury(element);
+            deadLetter(element);
         }
     }
 
@@ -195,13 +194,13 @@ final class DeliveryModel {
         cleared += before - elements.size();
     }
 
-    /** When something ends next; never before the quiet is over. */
+    /** The next deadline, which is never within the grace period. */
     long nextDeadline() {
         long next = elements.values().stream()
-                .filter(element -> element.place != Status.READY)
-                .mapToLong(element -> element.end)
+                .filter(element -> element.status != Status.READY)
+                .mapToLong(element -> element.deadline)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        return next == Long.MAX_VALUE ? next : Math.max(time + 1, Math.max(next, quietUntil));
+        return next == Long.MAX_VALUE ? next : Math.max(time + 1, Math.max(next, graceEnd));
     }
 }

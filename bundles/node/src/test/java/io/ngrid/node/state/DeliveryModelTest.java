@@ -26,30 +26,30 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Random lives of a queue with deliveries against {@link DeliveryModel}. */
+/** Compares random histories of a queue with {@link DeliveryModel}. */
 class DeliveryModelTest {
     private static final int ENTRIES = 150;
     private static final long MILLI = 1_000_000;
 
-    /** A delivery that somebody was told. */
+    /** A delivery that a consumer received. */
     private record Held(boolean dead, DeliveryRef id) {}
 
     @Property(tries = 400)
-    void everyEntryComesToWhatTheModelSays(@ForAll long seed) throws IOException {
+    void everyEntryMatchesTheModel(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
-        int most = random.nextInt(4);
+        int maxDeliveries = random.nextInt(4);
         boolean strict = random.nextInt(3) == 0;
         long capacity = random.nextBoolean() ? Long.MAX_VALUE : 6;
         TestGrid grid = TestGrid.withSession();
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.upgradeTo(FeatureLevel.DELIVERIES);
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
-                .with(new DeliverySettings(most, null, null, strict, null))));
-        DeliveryModel model = new DeliveryModel(most, strict, capacity);
+                .with(new DeliverySettings(maxDeliveries, null, null, strict, null))));
+        DeliveryModel model = new DeliveryModel(maxDeliveries, strict, capacity);
         List<Held> held = new ArrayList<>();
         for (int i = 0; i < ENTRIES; i++) {
-            grid.pass(random.nextInt(3) == 0 ? random.nextInt(60) * MILLI : 0);
+            grid.advance(random.nextInt(3) == 0 ? random.nextInt(60) * MILLI : 0);
             if (random.nextInt(40) == 0) {
-                grid.pass(random.nextInt(3) * 4_000 * MILLI);
+                grid.advance(random.nextInt(3) * 4_000 * MILLI);
                 model.entry(grid.now(), true);
                 grid.apply(EntryKind.NO_OP, new byte[0]);
             }
@@ -105,13 +105,13 @@ class DeliveryModelTest {
             TestGrid grid, DeliveryModel model, List<Held> held, boolean dead, int max, long lease) {
         String queue = dead ? "q.dlq" : "q";
         Result.Received received = (Result.Received) grid.run(new DeliveryAction.Receive(queue, max, lease));
-        Map<Long, Integer> told = new TreeMap<>();
+        Map<Long, Integer> attempts = new TreeMap<>();
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
-            told.put(sequence, received.attempts().get(i).intValue());
+            attempts.put(sequence, received.attempts().get(i).intValue());
             held.add(new Held(dead, new DeliveryRef(queue, received.queue(), sequence, received.receipt())));
         }
-        assertThat(told).isEqualTo(model.receive(dead, max, lease));
+        assertThat(attempts).isEqualTo(model.receive(dead, max, lease));
     }
 
     private static void settle(Random random, TestGrid grid, DeliveryModel model, Held held, long nanos) {
@@ -157,7 +157,7 @@ class DeliveryModelTest {
         assertThat(counts.dropped()).isEqualTo(model.cleared);
         assertThat(grid.state.expiry().held()).isEqualTo(counts.inFlight() + counts.waiting() + counts.dead());
         assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
-        assertThat(grid.bodies.areThoseOf(grid.state)).isTrue();
+        assertThat(grid.bodies.matches(grid.state)).isTrue();
     }
 
     private static List<Long> browse(TestGrid grid, String queue) {

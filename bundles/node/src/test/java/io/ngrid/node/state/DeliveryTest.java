@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rules of deliveries that need a story, or reach a limit. */
+/** Delivery rules that need a specific scenario or reach a limit. */
 class DeliveryTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Result YES = new Result.Flag(true);
@@ -42,7 +42,7 @@ class DeliveryTest {
 
     @BeforeEach
     void raise() {
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.upgradeTo(FeatureLevel.DELIVERIES);
     }
 
     private void create(@Nullable Duration ttl, @Nullable Long bytes, FullPolicy policy) {
@@ -63,7 +63,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aRepeatedReceiveGetsWhatIsLeftOfItsElements() {
+    void retriedReceiveReturnsOnlyValidDeliveries() {
         create(null, null, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b"));
         DeliveryAction receive = new DeliveryAction.Receive("q", 2, SECOND);
@@ -73,12 +73,12 @@ class DeliveryTest {
         grid.execute(5, 4, ack(received));
         Result left = ((Outcome.Executed) grid.execute(4, 4, receive)).result();
         assertThat(left.elements()).containsExactly(2L);
-        grid.pass(2 * SECOND);
+        grid.advance(2 * SECOND);
         assertThat(((Outcome.Executed) grid.execute(4, 4, receive)).result()).isEqualTo(Result.Received.NOTHING);
     }
 
     @Test
-    void aDeliveryOfADeletedQueueIsNotOneOfItsSuccessor() {
+    void deliveryFromDeletedQueueIsInvalidInRecreatedQueue() {
         create(null, null, FullPolicy.REJECT);
         grid.run(offer("q", "a"));
         Result.Received old = receive(1);
@@ -93,25 +93,25 @@ class DeliveryTest {
     }
 
     @Test
-    void whoFinishedWhileNobodyLedCanStillSayItAfterTheFirstEntryOfALeader() {
+    void acceptsLateAckDuringGracePeriodAfterElection() {
         create(null, null, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b"));
         Result.Received received = receive(2);
-        grid.pass(60 * SECOND);
+        grid.advance(60 * SECOND);
         grid.apply(EntryKind.NO_OP, new byte[0]);
         assertThat(receive(1).sequences()).isEmpty();
         assertThat(grid.run(ack(received))).isEqualTo(YES);
         assertThat(grid.state.nextDeadline()).isEqualTo(grid.state.expiry().graceEnd());
-        grid.pass(5 * SECOND);
+        grid.advance(5 * SECOND);
         assertThat(grid.run(new DeliveryAction.Ack(id(received, 1)))).isEqualTo(NO);
     }
 
     @Test
-    void moreThanAnEntryMovesIsMovedByTheNextTicks() {
+    void spreadsManyDeadlinesOverSeveralTicks() {
         create(null, null, FullPolicy.REJECT);
         int many = 3 * Execution.MAX_TRANSITIONS + 1;
         grid.run(new QueueAction.OfferDelayed("q", Collections.nCopies(many, new byte[1]), SECOND));
-        grid.pass(2 * SECOND);
+        grid.advance(2 * SECOND);
         int entries = grid.log.size();
         grid.tick();
         assertThat(grid.log.size() - entries).isEqualTo(4);
@@ -120,7 +120,7 @@ class DeliveryTest {
     }
 
     @Test
-    void elementsExpireUnlessSomebodyHasThemOrTheyWereDeadLetters() throws IOException {
+    void elementsExpireUnlessLeasedOrRedriven() throws IOException {
         create(Duration.ofSeconds(10), null, FullPolicy.REJECT);
         grid.run(offer("q", "dead", "held", "c", "d"));
         grid.run(new DeliveryAction.Reject(id(receive(1), 0), "no"));
@@ -128,14 +128,14 @@ class DeliveryTest {
         grid.run(poll("q"));
         grid.run(new DeliveryAction.AddDeadLetters("q", List.of(new byte[1]), "no"));
         grid.run(new DeliveryAction.Redrive("q", 1));
-        grid.pass(9 * SECOND + SECOND / 2);
+        grid.advance(9 * SECOND + SECOND / 2);
         Result.Received held = receive(1);
         grid.run(offer("q", "late"));
-        grid.pass(SECOND * 6 / 10);
+        grid.advance(SECOND * 6 / 10);
         grid.state = StateCodecTest.read(StateCodecTest.write(grid.state));
         grid.tick();
         assertThat(((Answer.Elements) grid.state.query(new Query.Browse("q", 0, 9))).sequences())
-                .as("what was a dead letter, and what came late")
+                .as("the redriven element and the late one")
                 .containsExactly(5L, 6L);
         grid.run(new DeliveryAction.Nack(id(held, 0), 0, false, ""));
         QueueCounts counts = grid.state.counts(grid.state.queues().get("q").get());
@@ -145,13 +145,13 @@ class DeliveryTest {
     }
 
     @Test
-    void aQueueBoundedInBytesCountsWhatIsThere() throws IOException {
+    void byteCapacityIncludesInFlightElements() throws IOException {
         create(null, 10L, FullPolicy.REJECT);
         assertThat(grid.run(offer("q", "12345", "12345"))).isEqualTo(YES);
         assertThat(grid.run(offer("q", "1"))).isEqualTo(NO);
         Result.Received received = receive(1);
         grid.state = StateCodecTest.read(StateCodecTest.write(grid.state));
-        assertThat(grid.run(offer("q", "1"))).as("in flight it counts").isEqualTo(NO);
+        assertThat(grid.run(offer("q", "1"))).as("an in-flight element counts").isEqualTo(NO);
         grid.run(new DeliveryAction.Reject(id(received, 0), "no"));
         assertThat(grid.run(offer("q", "123"))).isEqualTo(YES);
         assertThat(grid.run(new DeliveryAction.Redrive("q", 9))).as("no room").isEqualTo(new Result.Count(0));
@@ -160,7 +160,7 @@ class DeliveryTest {
     }
 
     @Test
-    void aStepHappensAsAWholeOrNotAtAll() {
+    void atomicStepAppliesAllOrNothing() {
         create(null, null, FullPolicy.REJECT);
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         grid.run(offer("q", "a"));
@@ -179,25 +179,25 @@ class DeliveryTest {
     }
 
     @Test
-    void thereAreALimitedNumberOfProducersAndTheOldestMakeRoomAfterAWeek() {
+    void limitsProducersAndExpiresThemAfterAWeek() {
         grid.createQueue("small", 1, FullPolicy.DROP_OLDEST);
         for (int i = 0; i < Producers.MAX_PRODUCERS; i++) {
             grid.run(new CompositeAction.Idempotent("producer-" + i, 1, offer("small", "a")));
         }
         Action another = new CompositeAction.Idempotent("another", 1, offer("small", "b"));
-        Result.Failed refused = (Result.Failed) grid.run(another);
-        assertThat(refused.reason()).isEqualTo(Reason.TOO_MANY);
-        assertThat(refused.message()).isEqualTo("there are 100000 producers, and none is forgotten yet");
+        Result.Failed rejected = (Result.Failed) grid.run(another);
+        assertThat(rejected.reason()).isEqualTo(Reason.TOO_MANY);
+        assertThat(rejected.message()).isEqualTo("there are 100000 producers, and none has expired yet");
         assertThat(grid.run(new CompositeAction.Idempotent("producer-0", 2, offer("small", "c"))))
-                .as("one that is known goes on")
+                .as("a known producer can continue")
                 .isEqualTo(YES);
 
-        grid.pass(Producers.RETENTION_NANOS);
+        grid.advance(Producers.RETENTION_NANOS);
         assertThat(grid.run(another)).isEqualTo(YES);
     }
 
     @Test
-    void aProducerDoesNothingTwice() {
+    void deduplicatesProducerSequences() {
         create(null, null, FullPolicy.REJECT);
         Action once = new CompositeAction.Idempotent("p", 5, offer("q", "a"));
         assertThat(grid.run(once)).isEqualTo(YES);
@@ -208,13 +208,13 @@ class DeliveryTest {
                 .isEqualTo(Reason.NOT_ALLOWED);
         assertThat(reason(new CompositeAction.Idempotent("p", 4, offer("q", "a"))))
                 .isEqualTo(Reason.SUPERSEDED);
-        grid.pass(Producers.RETENTION_NANOS);
+        grid.advance(Producers.RETENTION_NANOS);
         assertThat(grid.run(new CompositeAction.Idempotent("p", 1, offer("q", "b"))))
                 .isEqualTo(YES);
     }
 
     @Test
-    void whatAStepPutsCountsForTheMemoryOfMaps() {
+    void putsInAtomicStepCountTowardsMapMemory() {
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         Action put = TestGrid.put("m", "k", "v");
         Action step = new CompositeAction.Atomically(List.of(), List.of(put));
@@ -232,7 +232,7 @@ class DeliveryTest {
     }
 
     @Test
-    void whoeverNamesASettingFirstSetsIt() {
+    void firstRequestToSpecifyASettingWins() {
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
         create(null, null, FullPolicy.REJECT);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
@@ -244,15 +244,15 @@ class DeliveryTest {
     }
 
     @Test
-    void theLevelGivesEachQueueItsDeadLetters() {
+    void upgradeCreatesDeadLetterQueues() {
         TestGrid old = TestGrid.withSession();
-        old.raise(FeatureLevel.BATCHES);
+        old.upgradeTo(FeatureLevel.BATCHES);
         for (String name : List.of("a", "a.dlq", "b")) {
             old.run(new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")));
         }
         old.run(offer("a", "x", "y"));
         assertThat(old.run(new DeliveryAction.Receive("a", 1, SECOND))).isInstanceOf(Result.Failed.class);
-        old.raise(FeatureLevel.DELIVERIES);
+        old.upgradeTo(FeatureLevel.DELIVERIES);
         assertThat(old.state.queues().keySet()).contains("a.dlq2", "b.dlq");
         assertThat(old.state.queues().get("a").get().deadLetters()).isEqualTo("a.dlq2");
         assertThat(old.run(new DeliveryAction.Receive("a", 1, SECOND)).elements())

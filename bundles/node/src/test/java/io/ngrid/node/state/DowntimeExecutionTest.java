@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What bridged downtime does to the state [T5]. */
+/** The effect of bridged downtime on the state [T5]. */
 class DowntimeExecutionTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long GAP = Duration.ofDays(10).toNanos();
@@ -21,19 +21,19 @@ class DowntimeExecutionTest {
     private final TestGrid grid = TestGrid.withSession();
 
     private void leaseForAMinute(int level) {
-        grid.raise(level);
+        grid.upgradeTo(level);
         grid.createQueue("q", 10, FullPolicy.REJECT);
         grid.run(TestGrid.offer("q", "a"));
         grid.run(new DeliveryAction.Receive("q", 1, 60 * SECOND));
     }
 
     private void bridge() {
-        grid.pass(GAP);
+        grid.advance(GAP);
         grid.apply(EntryKind.NO_OP, new EpochStart(1, GAP).encode());
     }
 
     private long readyAfter(int seconds) {
-        grid.pass(seconds * SECOND);
+        grid.advance(seconds * SECOND);
         grid.tick();
         return grid.state.readyCount("q");
     }
@@ -42,7 +42,7 @@ class DowntimeExecutionTest {
     void aLeaseKeepsTheTimeItHadLeftAndADelayEndsAfterTheGracePeriod() {
         leaseForAMinute(FeatureLevel.DOWNTIME);
         grid.run(new QueueAction.OfferDelayed("q", List.of(TestGrid.bytes("b")), 3_600 * SECOND));
-        grid.pass(20 * SECOND);
+        grid.advance(20 * SECOND);
         bridge();
         assertThat(readyAfter(4)).as("[Q8]").isZero();
         assertThat(readyAfter(2)).as("the delayed element").isEqualTo(1);

@@ -27,12 +27,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Random commands against {@link ReferenceModel}. */
+/** Compares the outcomes of random commands with {@link ReferenceModel}. */
 class GridStateModelTest {
     private static final int COMMANDS = 120;
 
     @Property(tries = 300)
-    void everyOutcomeIsTheModels(@ForAll long seed) {
+    void everyOutcomeMatchesTheModel(@ForAll long seed) {
         TestGrid grid = grid();
         ReferenceModel model = model();
         RandomCommands commands = new RandomCommands(seed);
@@ -40,7 +40,7 @@ class GridStateModelTest {
             long index = grid.log.size() + 1L;
             Command command = commands.next(grid.log.size() + 1L);
             Outcome applied = grid.apply(command);
-            commands.answered(command, applied);
+            commands.onOutcome(command, applied);
             String outcome = text(grid, applied);
             assertThat(outcome).as("%s: %s", index, command).isEqualTo(model.apply(index, command));
             assertThat(contents(grid)).as("%s: %s", index, command).isEqualTo(model.contents());
@@ -50,22 +50,22 @@ class GridStateModelTest {
                 assertThat(grid.state.isSettled(session, sequence)).isEqualTo(model.isSettled(session, sequence));
                 assertThat(grid.state.firstUnsettled(session)).isEqualTo(model.firstUnsettled(session));
             }
-            // put and released once each (LiveBodies refuses else), and live exactly while something refers to them
+            // Each body is put and released once (LiveBodies checks that), and is live exactly while it is referenced.
             assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
-            assertThat(grid.bodies.areThoseOf(grid.state)).isTrue();
+            assertThat(grid.bodies.matches(grid.state)).isTrue();
         }
     }
 
-    /** Checkpoint and recovery after every entry stand for leader changes at every moment. */
+    /** Recovering from a checkpoint after every entry simulates a leader change at every point. */
     @Property(tries = 200)
-    void H08_eachElementIsPolledByOneOperationWhoeverLeads(@ForAll long seed) throws IOException {
+    void H08_eachElementIsPolledOnceAcrossLeaderChanges(@ForAll long seed) throws IOException {
         TestGrid grid = grid();
         Map<String, String> polledBy = new HashMap<>();
         RandomCommands commands = new RandomCommands(seed);
         for (int i = 0; i < COMMANDS; i++) {
             Command command = commands.next(grid.log.size() + 1L);
             Outcome outcome = grid.apply(command);
-            commands.answered(command, outcome);
+            commands.onOutcome(command, outcome);
             if (command instanceof Command.Execute execute
                     && outcome instanceof Outcome.Executed executed
                     && executed.result() instanceof Result.Polled polled) {
@@ -90,7 +90,7 @@ class GridStateModelTest {
         for (int i = 0; i < COMMANDS; i++) {
             Command command = commands.next(grid.log.size() + 1L);
             outcomes.add(grid.apply(command));
-            commands.answered(command, outcomes.get(i));
+            commands.onOutcome(command, outcomes.get(i));
             states.add(grid.state);
         }
         GridState state = GridState.EMPTY;
@@ -107,23 +107,23 @@ class GridStateModelTest {
     }
 
     @Property(tries = 50)
-    void H09_replayFromACheckpointAtEveryIndexComesToTheSame(@ForAll long seed) throws IOException {
+    void H09_replayFromAnyCheckpointGivesTheSameState(@ForAll long seed) throws IOException {
         TestGrid grid = grid();
         RandomCommands commands = new RandomCommands(seed);
         for (int i = 0; i < COMMANDS; i++) {
             Command command = commands.next(grid.log.size() + 1L);
-            commands.answered(command, grid.apply(command));
+            commands.onOutcome(command, grid.apply(command));
         }
         TreeSet<String> live = grid.bodies.references();
-        GridState straight = GridState.EMPTY;
-        LiveBodies straightBodies = new LiveBodies();
+        GridState uninterrupted = GridState.EMPTY;
+        LiveBodies uninterruptedBodies = new LiveBodies();
         for (LogEntry checkpointed : grid.log) {
-            ApplyResult applied = straight.apply(checkpointed);
-            straight = applied.state();
-            straightBodies.accept(applied.bodies());
+            ApplyResult applied = uninterrupted.apply(checkpointed);
+            uninterrupted = applied.state();
+            uninterruptedBodies.accept(applied.bodies());
 
-            GridState recovered = StateCodecTest.read(StateCodecTest.write(straight));
-            LiveBodies bodies = straightBodies.copy();
+            GridState recovered = StateCodecTest.read(StateCodecTest.write(uninterrupted));
+            LiveBodies bodies = uninterruptedBodies.copy();
             for (LogEntry entry : grid.log.subList((int) checkpointed.index(), grid.log.size())) {
                 ApplyResult replayed = recovered.apply(entry);
                 recovered = replayed.state();
@@ -134,9 +134,9 @@ class GridStateModelTest {
         }
     }
 
-    /** The random commands reach every kind of outcome. */
+    /** Guards against a generator that misses some kinds of outcome. */
     @Test
-    void theRandomCommandsAreWorthSomething() {
+    void randomCommandsCoverEveryOutcome() {
         Map<String, Integer> seen = new TreeMap<>();
         for (long seed = 0; seed < 60; seed++) {
             TestGrid grid = grid();
@@ -146,7 +146,7 @@ class GridStateModelTest {
                 String before = model.contents();
                 Command command = commands.next(grid.log.size() + 1L);
                 Outcome applied = grid.apply(command);
-                commands.answered(command, applied);
+                commands.onOutcome(command, applied);
                 String outcome = text(grid, applied);
                 model.apply(grid.log.size(), command);
                 boolean effect = !model.contents().equals(before);
@@ -183,7 +183,7 @@ class GridStateModelTest {
         grid.createQueue("bounded", 5, FullPolicy.REJECT);
         grid.createQueue("dropping", 4, FullPolicy.DROP_OLDEST);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("map", "bytes", "bytes")));
-        grid.raise(FeatureLevel.BATCHES);
+        grid.upgradeTo(FeatureLevel.BATCHES);
         grid.apply(new Command.CloseSession(TestGrid.SESSION));
         return grid;
     }
@@ -214,7 +214,7 @@ class GridStateModelTest {
 
     private static String text(TestGrid grid, Result result) {
         if (result instanceof Result.Polled) {
-            return grid.elements(result).toString(); // [S3] the bodies of a stored result are there
+            return grid.elements(result).toString(); // [S3] the bodies of a stored result are retained
         } else if (result instanceof Result.Previous previous) {
             return previous.done() + " "
                     + (previous.version() == 0 ? "null" : TestGrid.text(previous.value()) + "@" + previous.version());

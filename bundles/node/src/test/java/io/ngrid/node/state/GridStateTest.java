@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class GridStateTest {
     @Test
-    void entriesOfOtherKindsMoveTheInstantOnly() {
+    void nonCommandEntriesOnlyAdvanceIndexAndTime() {
         TestGrid grid = TestGrid.withSession();
         assertThat(grid.apply(EntryKind.NO_OP, new byte[0])).isNull();
         assertThat(grid.apply(EntryKind.TICK, new byte[0])).isNull();
@@ -31,12 +31,12 @@ class GridStateTest {
     }
 
     @Test
-    void aMalformedCommandIsRefusedAndChangesNothing() {
+    void rejectsMalformedCommandWithoutEffect() {
         TestGrid grid = TestGrid.withSession();
         GridState before = grid.state;
-        Outcome.Executed refused = (Outcome.Executed) grid.apply(EntryKind.COMMAND, new byte[] {1, 77});
-        assertThat(refused).isNotNull();
-        assertThat(((Result.Failed) refused.result()).reason()).isEqualTo(Reason.BAD_COMMAND);
+        Outcome.Executed rejected = (Outcome.Executed) grid.apply(EntryKind.COMMAND, new byte[] {1, 77});
+        assertThat(rejected).isNotNull();
+        assertThat(((Result.Failed) rejected.result()).reason()).isEqualTo(Reason.BAD_COMMAND);
         assertThat(grid.state.sessions()).isEqualTo(before.sessions());
         assertThat(grid.state.appliedIndex()).isEqualTo(2);
     }
@@ -44,14 +44,14 @@ class GridStateTest {
     @Test
     void H28_onlyTheNextEntryIsApplied() {
         GridState state = GridState.EMPTY.apply(entry(1, 2, 5)).state();
-        for (LogEntry wrong : new LogEntry[] {entry(1, 2, 5), entry(3, 2, 5), entry(2, 1, 5), entry(2, 2, 4)}) {
-            assertThatIllegalStateException().isThrownBy(() -> state.apply(wrong));
+        for (LogEntry invalid : new LogEntry[] {entry(1, 2, 5), entry(3, 2, 5), entry(2, 1, 5), entry(2, 2, 4)}) {
+            assertThatIllegalStateException().isThrownBy(() -> state.apply(invalid));
         }
         assertThat(state.apply(entry(2, 3, 5)).state().appliedEpoch()).isEqualTo(3);
     }
 
     @Test
-    void anUnreadableConfigurationIsABrokenLog() {
+    void failsOnUndecodableConfiguration() {
         assertThatIllegalStateException()
                 .isThrownBy(
                         () -> GridState.EMPTY.apply(new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, new byte[] {1, 2})))
@@ -59,7 +59,7 @@ class GridStateTest {
     }
 
     @Test
-    void provisionalUntilItHasHeldAnythingOrAnyoneElse() {
+    void isProvisionalUntilItHasDataOrASecondMember() {
         TestGrid alone = new TestGrid();
         alone.configure(NODE_1);
         alone.open(TestGrid.SESSION, NODE_1, 1);
@@ -93,7 +93,7 @@ class GridStateTest {
     }
 
     @Test
-    void unknownQueuesHaveNothingAndNoRoom() {
+    void unknownQueueHasNoElementsAndNoRoom() {
         assertThat(GridState.EMPTY.readyCount("q")).isZero();
         assertThat(GridState.EMPTY.roomCount("q")).isZero();
         assertThat(GridState.EMPTY.sessionOwner(TestGrid.SESSION)).isNull();

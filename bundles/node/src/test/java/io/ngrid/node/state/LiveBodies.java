@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
-/** Bodies in memory; refuses a body put twice, released twice or released before it was put. */
+/** An in-memory body store that fails if a body is put twice, released twice, or released before it is put. */
 final class LiveBodies implements Bodies {
     private final Map<Long, Map<Long, byte[]>> live = new HashMap<>();
     private final Map<Long, Long> last = new HashMap<>();
@@ -31,7 +31,7 @@ final class LiveBodies implements Bodies {
         return copy;
     }
 
-    /** Bodies that are live, of all queues. */
+    /** The number of live bodies in all queues. */
     long size() {
         return live.values().stream().mapToLong(Map::size).sum();
     }
@@ -72,8 +72,8 @@ final class LiveBodies implements Bodies {
         return references;
     }
 
-    /** Whether a state knows of just these that they are live. */
-    boolean areThoseOf(GridState state) {
+    /** Whether the state considers exactly these bodies live. */
+    boolean matches(GridState state) {
         return live.entrySet().stream().allMatch(queue -> {
             LongPredicate isLive = state.liveBodies(queue.getKey());
             return LongStream.rangeClosed(1, last.getOrDefault(queue.getKey(), 0L) + 2)
@@ -82,7 +82,7 @@ final class LiveBodies implements Bodies {
         });
     }
 
-    /** What a state refers to: elements that are there, dead letters too, and stored results. */
+    /** The bodies that a state references from queues, dead-letter queues and stored results. */
     static TreeSet<String> referencesOf(GridState state) {
         TreeSet<String> references = new TreeSet<>();
         for (QueueState queue : state.queues().values()) {
@@ -99,7 +99,7 @@ final class LiveBodies implements Bodies {
                 if (run.result() instanceof Result.Polled polled) {
                     polled.sequences().forEach(sequence -> {
                         if (!references.add(polled.queue() + "/" + sequence)) {
-                            throw new AssertionError("referred to twice: " + polled.queue() + "/" + sequence);
+                            throw new AssertionError("referenced twice: " + polled.queue() + "/" + sequence);
                         }
                     });
                 }

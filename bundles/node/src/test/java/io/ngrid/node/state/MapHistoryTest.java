@@ -33,13 +33,13 @@ class MapHistoryTest {
 
     @BeforeEach
     void createMap() {
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.upgradeTo(FeatureLevel.DELIVERIES);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
     }
 
-    /** Whoever starts from a checkpoint goes on in the same way. */
+    /** The state that each test leaves must survive a checkpoint. */
     @AfterEach
-    void aCheckpointHasAllOfIt() throws IOException {
+    void checkpointRoundTrips() throws IOException {
         ByteArrayOutputStream stored = new ByteArrayOutputStream();
         StateCodec.write(grid.state, new DataOutputStream(stored));
         byte[] written = stored.toByteArray();
@@ -54,11 +54,11 @@ class MapHistoryTest {
         return grid.state.maps().get("m").get();
     }
 
-    private void putFor(String key, String value, long nanos) {
+    private void putWithTtl(String key, String value, long nanos) {
         grid.run(new MapAction.PutWithTtl((MapAction.Put) put("m", key, value), nanos));
     }
 
-    private List<String> behind(long index) {
+    private List<String> changesAfter(long index) {
         return grid.state.changesAfter("m", index).stream()
                 .map(change -> change.index() + " " + text(change.key()) + "=" + text(change.value()))
                 .toList();
@@ -69,19 +69,19 @@ class MapHistoryTest {
     }
 
     @Test
-    void valuesGoWhenTheirTimeIsOverAndNotBefore() {
-        putFor("a", "1", SECOND);
-        putFor("b", "2", 3 * SECOND);
-        putFor("c", "3", SECOND);
-        grid.run(put("m", "c", "stays")); // without a time now
-        grid.pass(SECOND - SECOND / 100);
+    void entriesExpireAtTheirDeadlineAndNotBefore() {
+        putWithTtl("a", "1", SECOND);
+        putWithTtl("b", "2", 3 * SECOND);
+        putWithTtl("c", "3", SECOND);
+        grid.run(put("m", "c", "stays")); // replaces the value with one that has no TTL
+        grid.advance(SECOND - SECOND / 100);
         grid.tick();
         assertThat(map().size()).isEqualTo(3);
-        grid.pass(SECOND / 50);
+        grid.advance(SECOND / 50);
         grid.tick();
         assertThat(map().entries().get(new ByteKey(bytes("a")))).isNull();
         assertThat(map().size()).isEqualTo(2);
-        grid.pass(100 * SECOND);
+        grid.advance(100 * SECOND);
         grid.tick();
         assertThat(map().size()).isEqualTo(1);
         assertThat(map().removes()).isEqualTo(2);
@@ -89,47 +89,46 @@ class MapHistoryTest {
     }
 
     @Test
-    void aMapGivesItsTimeToValuesWithoutOne() {
+    void defaultTtlAppliesToPutsWithoutOne() {
         MapSettings settings = MapSettings.of("m", "bytes", "bytes");
         grid.run(put("m", "old", "stays"));
-        grid.run(new CatalogAction.CreateMap(
-                settings.withTtl(Duration.ofSeconds(2)))); // named for the first time: it counts
+        grid.run(new CatalogAction.CreateMap(settings.withTtl(Duration.ofSeconds(2)))); // the first TTL specified wins
         grid.run(new CatalogAction.CreateMap(settings.withTtl(Duration.ofSeconds(9))));
         grid.run(new CatalogAction.CreateMap(settings));
         assertThat(map().settings().ttl()).isEqualTo(Duration.ofSeconds(2));
         grid.run(put("m", "a", "1"));
         grid.run(new MapAction.PutAll("m", List.of(bytes("b")), List.of(bytes("1"))));
-        putFor("own", "1", 5 * SECOND);
-        grid.pass(SECOND);
-        grid.run(put("m", "a", "2")); // from now on
-        grid.pass(SECOND + SECOND / 50);
+        putWithTtl("own", "1", 5 * SECOND);
+        grid.advance(SECOND);
+        grid.run(put("m", "a", "2")); // restarts the TTL
+        grid.advance(SECOND + SECOND / 50);
         grid.tick();
-        assertThat(behind(0)).filteredOn(change -> change.endsWith("=-")).hasSize(1);
+        assertThat(changesAfter(0)).filteredOn(change -> change.endsWith("=-")).hasSize(1);
         assertThat(map().entries().get(new ByteKey(bytes("b")))).isNull();
-        grid.pass(SECOND);
+        grid.advance(SECOND);
         grid.tick();
         assertThat(map().entries().get(new ByteKey(bytes("a")))).isNull();
         assertThat(map().size()).isEqualTo(2);
-        grid.pass(3 * SECOND);
+        grid.advance(3 * SECOND);
         grid.tick();
         assertThat(map().size()).isEqualTo(1);
     }
 
     @Test
-    void whoGoesOnBehindAnIndexHearsOfEachKeyTheLatestChange() {
+    void resumingReportsLatestChangeOfEachKey() {
         grid.run(put("m", "a", "1"));
         long first = grid.state.appliedIndex();
         grid.run(put("m", "b", "1"));
         grid.run(put("m", "a", "2"));
         grid.run(new MapAction.Remove("m", bytes("b"), null));
         long last = grid.state.appliedIndex();
-        assertThat(behind(first)).containsExactly((last - 1) + " a=2", last + " b=-");
-        assertThat(behind(last)).isEmpty();
-        assertThat(behind(0)).containsExactly((last - 1) + " a=2", last + " b=-");
+        assertThat(changesAfter(first)).containsExactly((last - 1) + " a=2", last + " b=-");
+        assertThat(changesAfter(last)).isEmpty();
+        assertThat(changesAfter(0)).containsExactly((last - 1) + " a=2", last + " b=-");
     }
 
     @Test
-    void removalsThatAreForgottenAreToldAsAWhole() {
+    void compactedRemovalsCauseFullResync() {
         grid.run(put("m", "stays", "1"));
         long first = grid.state.appliedIndex();
         for (int i = 0; i <= MapHistory.MAX_REMOVALS; i++) {
@@ -137,14 +136,14 @@ class MapHistoryTest {
             grid.run(new MapAction.Remove("m", bytes("k" + i), null));
         }
         assertThat(map().history().removed().size()).isEqualTo(MapHistory.MAX_REMOVALS);
-        assertThat(behind(first)).containsExactly(map().history().compactedIndex() + " -=-", first + " stays=1");
-        assertThat(behind(map().history().compactedIndex())).hasSize(MapHistory.MAX_REMOVALS);
+        assertThat(changesAfter(first)).containsExactly(map().history().compactedIndex() + " -=-", first + " stays=1");
+        assertThat(changesAfter(map().history().compactedIndex())).hasSize(MapHistory.MAX_REMOVALS);
         grid.run(new MapAction.ClearMap("m"));
-        assertThat(behind(first)).containsExactly(grid.state.appliedIndex() + " -=-");
+        assertThat(changesAfter(first)).containsExactly(grid.state.appliedIndex() + " -=-");
     }
 
     @Test
-    void longKeysOfRemovedEntriesAreForgottenSooner() {
+    void removalsWithLongKeysAreCompactedSooner() {
         String text = "k".repeat(300_000);
         for (int i = 0; i < 4; i++) {
             grid.run(put("m", text + i, ""));

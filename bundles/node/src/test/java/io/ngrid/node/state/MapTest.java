@@ -46,7 +46,7 @@ class MapTest {
     }
 
     @Test
-    void conditionsDecideAndTheValueBeforeIsAnsweredEitherWay() {
+    void conditionalWritesAlwaysReturnPreviousValue() {
         assertThat(conditional(Condition.PRESENT, "a", 0)).isEqualTo(new Result.Previous(false, null, 0));
         assertThat(conditional(Condition.VERSION, "a", 0)).isEqualTo(new Result.Previous(false, null, 0));
         assertThat(conditional(Condition.ABSENT, "a", 0)).isEqualTo(new Result.Previous(true, null, 0));
@@ -67,7 +67,7 @@ class MapTest {
     }
 
     @Test
-    void countersFollow() {
+    void updatesCounters() {
         grid.run(put("m", "k", "value"));
         grid.run(put("m", "kk", "v"));
         grid.run(put("m", "k", "longer value"));
@@ -97,7 +97,7 @@ class MapTest {
     }
 
     @Test
-    void pagesComeInTheOrderOfUnsignedBytes() {
+    void pagesAreInUnsignedByteOrder() {
         for (int i = 255; i >= 0; i--) {
             grid.run(new MapAction.Put("m", new byte[] {(byte) i}, bytes("v" + i), Condition.ALWAYS, 0));
         }
@@ -127,7 +127,7 @@ class MapTest {
     }
 
     @Test
-    void H05_anUnknownMapIsAnsweredWithTheWayOut() {
+    void H05_unknownMapErrorExplainsHowToCreateIt() {
         for (Action action : List.of(
                 put("prices", "k", "v"),
                 new MapAction.PutAll("prices", List.of(), List.of()),
@@ -146,28 +146,28 @@ class MapTest {
     }
 
     @Test
-    void settingsAreObeyedExtendedOrRefused() {
-        MapSettings there = new MapSettings("n", "kryo", List.of("A"), "kryo", List.of("X"));
-        assertThat(create(there)).isEqualTo(new Result.Done());
+    void acceptsExtendsOrRejectsSettings() {
+        MapSettings existing = new MapSettings("n", "kryo", List.of("A"), "kryo", List.of("X"));
+        assertThat(create(existing)).isEqualTo(new Result.Done());
         MapSettings longer = new MapSettings("n", "kryo", List.of("A", "B"), "kryo", List.of());
         assertThat(create(longer)).isEqualTo(new Result.Done());
         assertThat(grid.state.maps().get("n").get().settings())
                 .isEqualTo(new MapSettings("n", "kryo", List.of("A", "B"), "kryo", List.of("X")));
-        refused(
+        assertRejected(
                 new MapSettings("n", "string", List.of(), "bytes", List.of()),
-                "map n exists with key.codec = kryo, asked for was string");
-        refused(
+                "map n exists with key.codec = kryo, but the request has string");
+        assertRejected(
                 new MapSettings("n", "kryo", List.of("Z"), "bytes", List.of()),
-                "map n exists with key.classes[0] = A, asked for was Z");
-        refused(
+                "map n exists with key.classes[0] = A, but the request has Z");
+        assertRejected(
                 new MapSettings("n", "kryo", List.of("A"), "bytes", List.of("Z")),
-                "map n exists with value.codec = kryo, asked for was bytes");
-        refused(
+                "map n exists with value.codec = kryo, but the request has bytes");
+        assertRejected(
                 new MapSettings("n", "kryo", List.of("A"), "kryo", List.of("Z")),
-                "map n exists with value.classes[0] = X, asked for was Z");
+                "map n exists with value.classes[0] = X, but the request has Z");
     }
 
-    private void refused(MapSettings settings, String message) {
+    private void assertRejected(MapSettings settings, String message) {
         assertThat(create(settings)).isEqualTo(new Result.Failed(Reason.OTHER_SETTINGS, message));
     }
 
@@ -192,15 +192,15 @@ class MapTest {
     }
 
     @Test
-    void aMapKeepsTheFeatureLevelOfItsKeysAndTellsItFromTheFirstLevelOn() {
+    void keepsKeyLevelAndReportsItFromLevelOne() {
         TestGrid grid = TestGrid.withSession();
         Action old = new CatalogAction.CreateMap(MapSettings.of("old", "bytes", "bytes"));
         assertThat(grid.run(old)).isEqualTo(new Result.Done());
-        grid.raise(1);
+        grid.upgradeTo(1);
         assertThat(grid.run(old)).isEqualTo(new Result.MapCreated(0));
         Action later = new CatalogAction.CreateMap(MapSettings.of("later", "bytes", "bytes"));
         assertThat(grid.run(later)).isEqualTo(new Result.MapCreated(1));
-        grid.raise(2);
+        grid.upgradeTo(2);
         assertThat(grid.run(later)).isEqualTo(new Result.MapCreated(1));
     }
 }

@@ -65,7 +65,7 @@ final class PreservedState {
             "QueueState.created",
             "QueueState.head",
             "QueueState.tail",
-            "Deliveries.expiredBelow",
+            "DeliveryState.expiredBelow",
             "MapState.created",
             "MapState.history",
             "Producer.index");
@@ -90,8 +90,8 @@ final class PreservedState {
             same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
-            new Row("GridState.agenda", s -> s.expiry().held(), 4, 3),
-            new Row("GridState.deleted", s -> s.tombstones().maps().containsKey("deleted"), true, false),
+            new Row("GridState.expiry", s -> s.expiry().held(), 4, 3),
+            new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),
             same("QueueState.settings", s -> queue(s).settings(), QUEUE),
             same("QueueSettings.name", s -> queue(s).settings().name(), "q"),
             same("QueueSettings.codec", s -> letters(s).settings().codec(), "kryo"),
@@ -109,31 +109,31 @@ final class PreservedState {
             same("QueueState.deliveries", s -> queue(s).totalSize(), 7),
             new Row("QueueState.offered", s -> queue(s).offered(), 9, 8),
             new Row("QueueState.polled", s -> queue(s).polled(), 1, 0),
-            new Row("Deliveries.totals", s -> s.counts(queue(s)).redelivered(), 1, 0),
-            new Row("Deliveries.early", s -> queue(s).size(), 4, 5),
+            new Row("DeliveryState.totals", s -> s.counts(queue(s)).redelivered(), 1, 0),
+            new Row("DeliveryState.early", s -> queue(s).size(), 4, 5),
             new Row(
-                    "Deliveries.held",
+                    "DeliveryState.held",
                     s -> queue(s).deliveries().held(),
                     new DeliveryState.Held(1, 1, 1),
                     new DeliveryState.Held(0, 1, 1)),
-            same("Deliveries.records", s -> queue(s).deliveries().records().size(), 5),
-            same("Deliveries.sizes", s -> queue(s).deliveries().sizes().bytes(), 47),
-            same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),
-            same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "young"))), 96),
+            same("DeliveryState.records", s -> queue(s).deliveries().records().size(), 5),
+            same("DeliveryState.sizes", s -> queue(s).deliveries().sizes().bytes(), 47),
+            same("DeliveryState.offerTimes", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),
+            same("DeliveryState.offerTimes", s -> left(s, queue(s).expiry(sequence(s, "young"))), 96),
             same("Status.READY", s -> element(s, "retried").status(), Status.READY),
             same("Status.DELAYED", s -> element(s, "delayed").status(), Status.DELAYED),
             same("Status.RETURNED", s -> element(s, "retrying").status(), Status.RETURNED),
             new Row("Status.IN_FLIGHT", s -> element(s, "in flight").status(), Status.IN_FLIGHT, Status.READY),
-            same("DeliveryRecord.place", s -> element(s, "dead").status(), Status.READY),
+            same("DeliveryRecord.status", s -> element(s, "dead").status(), Status.READY),
             same("DeliveryRecord.attempts", s -> element(s, "in flight").attempts(), 2),
             same("DeliveryRecord.attempts", s -> element(s, "retried").attempts(), 1),
             same("DeliveryRecord.attempts", s -> element(s, "retrying").attempts(), 1),
             new Row("DeliveryRecord.receipt", s -> element(s, "in flight").receipt(), 2, 0),
-            same("DeliveryRecord.end", s -> left(s, element(s, "delayed").deadline()), 20),
-            same("DeliveryRecord.end", s -> left(s, element(s, "retrying").deadline()), 5),
+            same("DeliveryRecord.deadline", s -> left(s, element(s, "delayed").deadline()), 20),
+            same("DeliveryRecord.deadline", s -> left(s, element(s, "retrying").deadline()), 5),
             same("DeliveryRecord.node", s -> element(s, "dead").node(), "node-1"),
-            same("DeliveryRecord.lasting", s -> element(s, "redriven").ttlExempt(), true),
-            same("DeliveryRecord.letter", s -> element(s, "redriven").deadLetter(), "null"),
+            same("DeliveryRecord.ttlExempt", s -> element(s, "redriven").ttlExempt(), true),
+            same("DeliveryRecord.deadLetter", s -> element(s, "redriven").deadLetter(), "null"),
             same("DeadLetter.reason", s -> element(s, "dead").deadLetter().reason(), "bad \"IBAN\"\n"),
             same("DeadLetter.time", s -> left(s, element(s, "dead").deadLetter().time()), -10),
             same("DeadLetter.attempts", s -> element(s, "dead").deadLetter().attempts(), 1),
@@ -150,15 +150,15 @@ final class PreservedState {
             same("MapState.keyLevel", s -> map(s).keyLevel(), 4),
             new Row("MapState.puts", s -> map(s).puts(), 4, 3),
             new Row("MapState.removes", s -> map(s).removes(), 1, 0),
-            same("Versioned.value", s -> TestGrid.text(entry(s, "own").value()), "3"),
+            same("StoredValue.value", s -> TestGrid.text(entry(s, "own").value()), "3"),
             same(
-                    "Versioned.version",
+                    "StoredValue.version",
                     s -> entry(s, "own").version() > map(s).created()
                             && entry(s, "own").version() <= s.appliedIndex(),
                     true),
-            same("Versioned.end", s -> entry(s, "permanent").deadline(), StoredValue.NO_DEADLINE),
-            same("Versioned.end", s -> left(s, entry(s, "default").deadline()), 40),
-            same("Versioned.end", s -> left(s, entry(s, "own").deadline()), 60),
+            same("StoredValue.deadline", s -> entry(s, "permanent").deadline(), StoredValue.NO_DEADLINE),
+            same("StoredValue.deadline", s -> left(s, entry(s, "default").deadline()), 40),
+            same("StoredValue.deadline", s -> left(s, entry(s, "own").deadline()), 60),
             same("Producer.sequence", s -> s.producers().require("shop").sequence(), Long.MAX_VALUE),
             same("Producer.target", s -> s.producers().require("shop").target(), "q"),
             same("Producer.time", s -> left(s, s.producers().require("shop").time()), -4),
@@ -174,7 +174,7 @@ final class PreservedState {
     /** Ten hours of history, so that a timer that starts again has a different value. */
     static TestGrid build() {
         TestGrid grid = TestGrid.withSession();
-        grid.raise(FeatureLevel.LATEST);
+        grid.upgradeTo(FeatureLevel.LATEST);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("deleted", "bytes", "bytes")));
         grid.run(new CatalogAction.DeleteMap("deleted", true));
         grid.run(new CatalogAction.CreateMap(MAP.withTtl(null)));
@@ -193,13 +193,13 @@ final class PreservedState {
         grid.run(new DeliveryAction.Reject(new DeliveryRef("q", created, 2, 1), "first"));
         grid.run(new DeliveryAction.Reject(new DeliveryRef("q", created, 3, 1), "bad \"IBAN\"\n"));
         grid.run(new DeliveryAction.Nack(new DeliveryRef("q", created, 4, 1), 15 * HOUR, true, "later"));
-        grid.pass(6 * HOUR);
+        grid.advance(6 * HOUR);
         Action tooLarge = TestGrid.offer("q", "x".repeat(6_000));
         grid.run(new CompositeAction.Idempotent("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
         grid.run(new CompositeAction.Idempotent("full", 1, tooLarge));
         grid.run(new CompositeAction.Idempotent(
                 "step", 1, new CompositeAction.Atomically(List.of(), List.of(TestGrid.put("m", "k", "v"), tooLarge))));
-        grid.pass(4 * HOUR);
+        grid.advance(4 * HOUR);
         grid.run(new DeliveryAction.Receive("q", 1, HOUR));
         grid.run(new DeliveryAction.Redrive("q", 1));
         grid.run(new CatalogAction.DefineQueue(QUEUE, true));

@@ -77,7 +77,7 @@ class PreservedStateTest {
         verify(start("source", 0), Row::offline);
     }
 
-    /** The log of the source begins after its data, so a new node can only get a snapshot. */
+    /** The source's log starts after its data, so a new node has to receive a snapshot. */
     @Test
     void snapshot() throws IOException {
         backUp(source());
@@ -98,7 +98,7 @@ class PreservedStateTest {
                 .mapToObj(i -> start("node-" + i, i, 0, 1, 2))
                 .toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
-                .isEqualTo("put here: queue q = 7, queue failed = 1, map m = 3, producers = 3");
+                .isEqualTo("loaded: queue q = 7, queue failed = 1, map m = 3, producers = 3");
         for (NodeView node : cluster) {
             verify(node, Row::online);
         }

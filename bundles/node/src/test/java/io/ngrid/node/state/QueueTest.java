@@ -24,7 +24,7 @@ class QueueTest {
     private final TestGrid grid = TestGrid.withSession();
 
     @Test
-    void elementsComeInTheirOrder() {
+    void pollsInOfferOrder() {
         grid.createQueue("q", 10, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b"));
         grid.run(offer("q", "c"));
@@ -53,7 +53,7 @@ class QueueTest {
     }
 
     @Test
-    void H05_anUnknownNameIsAnsweredWithTheWayOut() {
+    void H05_unknownQueueErrorExplainsHowToCreateIt() {
         List<Action> actions = List.of(offer("orders", "a"), poll("orders"), new QueueAction.Clear("orders"));
         for (Action action : actions) {
             Result.Failed failed = (Result.Failed) grid.run(action);
@@ -75,7 +75,7 @@ class QueueTest {
     }
 
     @Test
-    void aBatchFitsOrNot() {
+    void offersAllElementsOrNone() {
         grid.createQueue("q", 3, FullPolicy.REJECT);
         assertThat(grid.run(offer("q", "a", "b"))).isEqualTo(new Result.Flag(true));
         assertThat(grid.state.roomCount("q")).isEqualTo(1);
@@ -88,7 +88,7 @@ class QueueTest {
     }
 
     @Test
-    void aDroppingQueueDropsItsOldest() {
+    void dropOldestPolicyMakesRoom() {
         grid.createQueue("q", 3, FullPolicy.DROP_OLDEST);
         grid.run(offer("q", "a", "b"));
         assertThat(grid.run(offer("q", "c", "d"))).isEqualTo(new Result.Flag(true));
@@ -100,13 +100,13 @@ class QueueTest {
     }
 
     @Test
-    void H07_sequencesAreNotUsedAgainAfterClear() {
+    void H07_sequencesAreNotReusedAfterClear() {
         grid.createQueue("q", 9, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b"));
         assertThat(grid.run(new QueueAction.Clear("q"))).isEqualTo(new Result.Done());
         assertThat(grid.bodies.references()).isEmpty();
         assertThat(grid.run(new QueueAction.Clear("q"))).isEqualTo(new Result.Done());
-        grid.run(offer("q", "c")); // LiveBodies refuses a sequence used before
+        grid.run(offer("q", "c")); // LiveBodies fails if a sequence is reused
         assertThat(grid.elements(grid.run(poll("q")))).containsExactly("c");
         QueueState queue = grid.state.queues().get("q").get();
         assertThat(queue.offered()).isEqualTo(3);
@@ -124,7 +124,7 @@ class QueueTest {
     }
 
     @Test
-    void senselessActionsAreAnsweredAndTheSessionGoesOn() {
+    void rejectsInvalidActionsAndKeepsTheSession() {
         grid.createQueue("q", 9, FullPolicy.REJECT);
         for (Action action : List.of(
                 new QueueAction.Offer("q", List.of()), new QueueAction.Poll("q", 0), new QueueAction.Poll("q", -5))) {
@@ -145,7 +145,7 @@ class QueueTest {
     }
 
     @Test
-    void browsingTakesNothing() {
+    void browsingRemovesNothing() {
         grid.createQueue("q", 9, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b", "c", "d"));
         grid.run(poll("q"));
@@ -170,33 +170,33 @@ class QueueTest {
     }
 
     @Test
-    void settingsAreObeyedExtendedOrRefused() {
-        QueueSettings there = new QueueSettings("q", "kryo", List.of("A", "B"), 5, FullPolicy.REJECT);
-        assertThat(create(there)).isEqualTo(new Result.Done());
-        assertThat(create(there)).isEqualTo(new Result.Done());
+    void acceptsExtendsOrRejectsSettings() {
+        QueueSettings existing = new QueueSettings("q", "kryo", List.of("A", "B"), 5, FullPolicy.REJECT);
+        assertThat(create(existing)).isEqualTo(new Result.Done());
+        assertThat(create(existing)).isEqualTo(new Result.Done());
         grid.run(offer("q", "a"));
         QueueSettings longer = new QueueSettings("q", "kryo", List.of("A", "B", "C"), 5, FullPolicy.REJECT);
         assertThat(create(longer)).isEqualTo(new Result.Done());
         assertThat(grid.state.queues().get("q").get().settings()).isEqualTo(longer);
-        assertThat(create(there)).isEqualTo(new Result.Done());
+        assertThat(create(existing)).isEqualTo(new Result.Done());
         assertThat(grid.state.queues().get("q").get().settings()).isEqualTo(longer);
         assertThat(grid.state.readyCount("q")).isEqualTo(1);
-        refused(
+        assertRejected(
                 new QueueSettings("q", "string", List.of("X"), 6, FullPolicy.DROP_OLDEST),
-                "queue q exists with codec = kryo, asked for was string");
-        refused(
+                "queue q exists with codec = kryo, but the request has string");
+        assertRejected(
                 new QueueSettings("q", "kryo", List.of("A", "X", "C", "D"), 6, FullPolicy.REJECT),
-                "queue q exists with classes[1] = B, asked for was X");
-        refused(
+                "queue q exists with classes[1] = B, but the request has X");
+        assertRejected(
                 new QueueSettings("q", "kryo", List.of("A"), 6, FullPolicy.DROP_OLDEST),
-                "queue q exists with capacity = 5, asked for was 6");
-        refused(
+                "queue q exists with capacity = 5, but the request has 6");
+        assertRejected(
                 new QueueSettings("q", "kryo", List.of(), 5, FullPolicy.DROP_OLDEST),
-                "queue q exists with full.policy = reject, asked for was drop-oldest");
+                "queue q exists with full.policy = reject, but the request has drop-oldest");
         assertThat(grid.state.queues().get("q").get().settings()).isEqualTo(longer);
     }
 
-    private void refused(QueueSettings settings, String message) {
+    private void assertRejected(QueueSettings settings, String message) {
         assertThat(create(settings)).isEqualTo(new Result.Failed(Reason.OTHER_SETTINGS, message));
     }
 
@@ -218,21 +218,21 @@ class QueueTest {
     }
 
     @Test
-    void aMoveTakesTheFirstElementsToTheEndOfAnotherQueueOnce() {
+    void movesHeadToAnotherQueueExactlyOnce() {
         TestGrid grid = twoQueues();
-        grid.raise(1);
+        grid.upgradeTo(1);
         assertThat(grid.run(move(1, "a", "b"))).isEqualTo(new Result.Flag(true));
-        assertThat(grid.run(move(1, "a", "b"))).as("they are gone").isEqualTo(new Result.Flag(false));
+        assertThat(grid.run(move(1, "a", "b"))).as("already moved").isEqualTo(new Result.Flag(false));
         assertThat(grid.run(move(3, "c"))).as("no room, and nothing is dropped").isEqualTo(new Result.Flag(false));
         assertThat(grid.elements(grid.run(new QueueAction.Poll("to", 9)))).containsExactly("x", "a", "b");
         assertThat(grid.elements(grid.run(new QueueAction.Poll("from", 9)))).containsExactly("c");
-        assertThat(grid.bodies.areThoseOf(grid.state)).isTrue();
+        assertThat(grid.bodies.matches(grid.state)).isTrue();
     }
 
     @Test
-    void aMoveThatMakesNoSenseIsRefused() {
+    void rejectsInvalidMove() {
         TestGrid grid = twoQueues();
-        grid.raise(1);
+        grid.upgradeTo(1);
         assertThat(((Result.Failed) grid.run(move(1))).reason()).isEqualTo(Result.Reason.BAD_COMMAND);
         Action intoItself = new QueueAction.Move("from", 1, "from", List.of(TestGrid.bytes("a")));
         assertThat(((Result.Failed) grid.run(intoItself)).reason()).isEqualTo(Result.Reason.BAD_COMMAND);
@@ -240,9 +240,9 @@ class QueueTest {
         assertThat(((Result.Failed) grid.run(nowhere)).reason()).isEqualTo(Result.Reason.UNKNOWN_NAME);
     }
 
-    /** A version that does not know a move takes it for a command that cannot be read: all states have to agree [U1]. */
+    /** An older release cannot decode a move, and all nodes must reach the same state [U1]. */
     @Test
-    void belowItsFeatureLevelAMoveComesToWhatAnOlderVersionMakesOfIt() {
+    void moveBelowItsFeatureLevelIsTreatedAsMalformed() {
         TestGrid grid = twoQueues();
         GridState before = grid.state;
         Outcome unreadable = grid.apply(EntryKind.COMMAND, new byte[] {1, 99});

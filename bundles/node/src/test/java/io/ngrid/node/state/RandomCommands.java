@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.UUID;
 
 /**
- * Commands of four sessions of two nodes from a seed: issued in order, lost, resent with an old or a new floor, late, out of
- * order, and now and then senseless.
+ * Generates commands for four sessions on two nodes from a seed. They are sent in order, lost, retried with an old or
+ * new floor, delayed, reordered, and occasionally invalid.
  */
 final class RandomCommands {
     static final List<UUID> SESSIONS = List.of(new UUID(1, 1), new UUID(1, 2), new UUID(1, 3), new UUID(1, 4));
@@ -48,24 +48,29 @@ final class RandomCommands {
         }
         List<Command.Execute> all = issued.computeIfAbsent(session, key -> new ArrayList<>());
         Long missing = gaps.get(session);
-        if (missing != null && missing <= all.size() && choice < 60) { // resent from the gap on
+        if (missing != null && missing <= all.size() && choice < 60) { // resend from the gap
             gaps.put(session, missing + 1);
             return all.get((int) (missing - 1));
         }
-        if (choice < 30 && !all.isEmpty()) { // resent as it was
+        if (choice < 30 && !all.isEmpty()) { // resend unchanged
             return all.get(random.nextInt(all.size()));
         }
-        if (choice < 40 && !all.isEmpty()) { // resent with what is settled now
+        if (choice < 40 && !all.isEmpty()) { // resend with the current floor
             Command.Execute old = all.get(all.size() - 1 - random.nextInt(Math.min(6, all.size())));
             return execute(session, old.sequence(), all.size(), old.action());
         }
         if (choice >= 85) {
             return batch(session, all, index);
         }
-        if (choice < 44) { // senseless
+        if (choice < 44) { // arbitrary sequence and floor
             long sequence = 1 + random.nextInt(all.size() + 4);
             return new Command.Execute(
-                    session, sequence, 1 + random.nextInt(all.size() + 1), some(1, 8), some(1, 8), action(index));
+                    session,
+                    sequence,
+                    1 + random.nextInt(all.size() + 1),
+                    randomSubset(1, 8),
+                    randomSubset(1, 8),
+                    action(index));
         }
         int lost = random.nextInt(12) == 0 ? 1 : 0;
         Command.Execute command = null;
@@ -76,7 +81,7 @@ final class RandomCommands {
         return command == null ? new Command.CloseSession(session) : command;
     }
 
-    /** Some operations together: those issued before, perhaps, then new ones. */
+    /** A batch that may begin with retries and continues with new operations. */
     private Command batch(UUID session, List<Command.Execute> all, long index) {
         int from = all.size() - random.nextInt(Math.min(4, all.size() + 1));
         int wanted = 1 + random.nextInt(7);
@@ -101,14 +106,14 @@ final class RandomCommands {
                 session, from + 1L, last.floor(), last.closed(), last.readEmpty(), Command.steps(actions));
     }
 
-    /** Told of a gap, a session resends from there, mostly. */
-    void answered(Command command, Outcome outcome) {
+    /** Records a reported gap, from which the session will usually resend. */
+    void onOutcome(Command command, Outcome outcome) {
         if (command instanceof Command.Execute execute && outcome instanceof Outcome.Gap gap) {
             gaps.put(execute.session(), gap.from());
         }
         if (command instanceof Command.Batch batch
-                && outcome instanceof Outcome.Batch several
-                && several.parts().get(0).outcome() instanceof Outcome.Gap gap) {
+                && outcome instanceof Outcome.Batch batchOutcome
+                && batchOutcome.parts().get(0).outcome() instanceof Outcome.Gap gap) {
             gaps.put(batch.session(), gap.from());
         }
     }
@@ -119,19 +124,19 @@ final class RandomCommands {
             floor = Math.max(floor, Math.min(last + 1, floor + random.nextInt(5)));
             floors.put(session, floor);
         }
-        List<Long> closed = random.nextInt(4) == 0 ? some(floor, last) : List.of();
-        List<Long> readEmpty = random.nextInt(6) == 0 ? some(floor, last) : List.of();
+        List<Long> closed = random.nextInt(4) == 0 ? randomSubset(floor, last) : List.of();
+        List<Long> readEmpty = random.nextInt(6) == 0 ? randomSubset(floor, last) : List.of();
         return new Command.Execute(session, sequence, floor, closed, readEmpty, action);
     }
 
-    private List<Long> some(long from, long to) {
-        List<Long> some = new ArrayList<>();
+    private List<Long> randomSubset(long from, long to) {
+        List<Long> randomSubset = new ArrayList<>();
         for (long sequence = from; sequence <= to; sequence++) {
             if (random.nextInt(4) == 0) {
-                some.add(sequence);
+                randomSubset.add(sequence);
             }
         }
-        return some;
+        return randomSubset;
     }
 
     private Action action(long index) {

@@ -17,12 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** [S1] to [S3], queues and maps over again, in the plainest Java; outcomes as text. */
+/** A naive reimplementation of sessions ([S1] to [S3]), queues and maps. Outcomes are returned as text. */
 final class ReferenceModel {
     final Map<String, Deque<String>> queues = new TreeMap<>();
     final Map<String, TreeMap<String, String>> maps = new TreeMap<>();
     final Map<UUID, Session> sessions = new HashMap<>();
-    private final Map<UUID, Session> past = new HashMap<>();
+    private final Map<UUID, Session> ended = new HashMap<>();
     private final Map<String, Long> capacities = new HashMap<>();
     private final Set<String> dropping = new HashSet<>();
 
@@ -55,7 +55,7 @@ final class ReferenceModel {
             if (session == null) {
                 return "unknown";
             }
-            past.put(close.session(), session);
+            ended.put(close.session(), session);
             return "done";
         }
         if (command instanceof Command.Batch batch) {
@@ -70,15 +70,15 @@ final class ReferenceModel {
         }
         Object storage = open.owner().storage();
         List<Session> all = new ArrayList<>(sessions.values());
-        all.addAll(past.values());
-        if (past.containsKey(open.session())
+        all.addAll(ended.values());
+        if (ended.containsKey(open.session())
                 || all.stream().anyMatch(one -> one.storage.equals(storage) && one.start > open.start())) {
             return "unknown";
         }
         for (UUID id : List.copyOf(sessions.keySet())) {
             Session session = sessions.get(id);
             if (session.storage.equals(storage) && session.start < open.start()) {
-                past.put(id, sessions.remove(id));
+                ended.put(id, sessions.remove(id));
             }
         }
         Session session = new Session();
@@ -88,7 +88,7 @@ final class ReferenceModel {
         return "opened";
     }
 
-    /** As if each of its operations came by itself. */
+    /** Executes each operation as if it were a separate command. */
     private String execute(long index, Command.Batch batch) {
         List<String> outcomes = new ArrayList<>();
         for (Command.Step step : batch.steps()) {
@@ -226,7 +226,7 @@ final class ReferenceModel {
         return sequence;
     }
 
-    /** What the model's queues and maps hold, as text. */
+    /** The contents of the queues and maps, as text. */
     String contents() {
         Map<String, List<String>> lists = new TreeMap<>();
         queues.forEach((name, queue) -> lists.put(name, new ArrayList<>(queue)));

@@ -28,7 +28,7 @@ class RestoreActionTest {
 
     @BeforeEach
     void createQueue() {
-        grid.raise(FeatureLevel.FULL_RESTORE);
+        grid.upgradeTo(FeatureLevel.FULL_RESTORE);
         grid.run(new CatalogAction.CreateQueue(
                 QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withElementTtl(Duration.ofSeconds(1_000)))));
     }
@@ -39,7 +39,7 @@ class RestoreActionTest {
     }
 
     private long readyAfter(long seconds) {
-        grid.pass(seconds * SECOND);
+        grid.advance(seconds * SECOND);
         grid.tick();
         return grid.state.readyCount("q");
     }
@@ -79,7 +79,7 @@ class RestoreActionTest {
                 .isEqualTo(new Result.Flag(true));
         assertThat(SavedItems.producers(grid.state)).hasSize(Producers.MAX_PRODUCERS);
         assertThat(((Result.Failed) merge(Producers.MAX_PRODUCERS, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);
-        grid.pass(Producers.RETENTION_NANOS);
+        grid.advance(Producers.RETENTION_NANOS);
         assertThat(merge(Producers.MAX_PRODUCERS, 1)).isEqualTo(new Result.Done());
     }
 

@@ -33,7 +33,7 @@ class RetryExpiryTest {
 
     @ParameterizedTest
     @EnumSource
-    void itBecomesADeadLetterAndCanBeRedriven(Expires when) {
+    void expiredRetryIsDeadLetteredAndCanBeRedriven(Expires when) {
         QueueCounts counts = expire(FeatureLevel.RETRY_EXPIRY, when);
         assertThat(counts.dead()).isEqualTo(1);
         assertThat(counts.expired())
@@ -47,21 +47,21 @@ class RetryExpiryTest {
         grid.run(new DeliveryAction.Redrive("q", 9));
         pass(100);
         assertThat(grid.state.hasRoom("q", 1, 95))
-                .as("it counts for capacity.bytes again")
+                .as("it counts towards capacity.bytes again")
                 .isFalse();
         assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 9)))).containsExactly("failed");
     }
 
     @ParameterizedTest
     @EnumSource
-    void theLevelBeforeKeepsItsResult(Expires when) {
+    void previousLevelStillDropsTheElement(Expires when) {
         QueueCounts counts = expire(FeatureLevel.RETRY_EXPIRY - 1, when);
         assertThat(counts.dead()).isZero();
         assertThat(counts.expired()).isEqualTo(3);
     }
 
     private QueueCounts expire(int level, Expires when) {
-        grid.raise(level);
+        grid.upgradeTo(level);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")
                 .with(DeliverySettings.UNSET
                         .withElementTtl(Duration.ofSeconds(10))
@@ -85,7 +85,7 @@ class RetryExpiryTest {
     }
 
     private void pass(long seconds) {
-        grid.pass(seconds * SECOND);
+        grid.advance(seconds * SECOND);
         grid.tick();
     }
 }

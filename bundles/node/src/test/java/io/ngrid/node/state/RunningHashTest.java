@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The running hash over entries and what they came to [R6]. */
+/** The running hash of entries and their outcomes [R6]. */
 class RunningHashTest {
     private static final LogEntry ENTRY = new LogEntry(7, 3, 50, EntryKind.COMMAND, new byte[] {1, 2, 3});
 
     @Test
-    void H06_everyPartOfAnEntryCounts() {
+    void H06_coversEveryFieldOfAnEntry() {
         List<LogEntry> entries = List.of(
                 ENTRY,
                 new LogEntry(8, 3, 50, EntryKind.COMMAND, new byte[] {1, 2, 3}),
@@ -31,11 +31,11 @@ class RunningHashTest {
         for (LogEntry entry : entries) {
             assertThat(seen.put(RunningHash.after(5, entry, null), entry)).isNull();
         }
-        assertThat(RunningHash.after(6, ENTRY, null)).as("what went before").isNotIn(seen.keySet());
+        assertThat(RunningHash.after(6, ENTRY, null)).as("the previous hash").isNotIn(seen.keySet());
     }
 
     @Test
-    void H06_everyOutcomeCounts() {
+    void H06_distinguishesOutcomes() {
         List<Outcome> outcomes = List.of(
                 new Outcome.Opened(new UUID(1, 1)),
                 new Outcome.Settled(),
@@ -60,7 +60,7 @@ class RunningHashTest {
         Map<Long, Outcome> seen = new HashMap<>();
         for (Outcome outcome : outcomes) {
             assertThat(seen.put(RunningHash.after(5, ENTRY, outcome), outcome))
-                    .as("the twin of %s", outcome)
+                    .as("collision with %s", outcome)
                     .isNull();
         }
         assertThat(RunningHash.after(5, ENTRY, null)).isNotIn(seen.keySet());
@@ -71,15 +71,15 @@ class RunningHashTest {
     }
 
     @Test
-    void textsForPeopleDoNotCount() {
+    void ignoresMessages() {
         assertThat(RunningHash.after(5, ENTRY, executed(new Result.Failed(Result.Reason.BAD_COMMAND, "so"))))
                 .isEqualTo(RunningHash.after(
                         5, ENTRY, executed(new Result.Failed(Result.Reason.BAD_COMMAND, "or otherwise"))));
     }
 
-    /** Nodes of different releases compare it. */
+    /** Nodes of different releases compare their hashes. */
     @Test
-    void itIsTheSameInEveryRelease() {
+    void isStableAcrossReleases() {
         TestGrid grid = TestGrid.withSession();
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
         grid.run(TestGrid.put("m", "k", "v"));
@@ -88,7 +88,10 @@ class RunningHashTest {
         assertThat(new io.ngrid.spi.StateHash(5, grid.state.hash()).text()).isEqualTo("4e8df518ad5cda32");
     }
 
-    /** A value that is wrong on one node shows with the first result that depends on it, and never goes away. */
+    /**
+     * A corrupt value on one node changes the hash with the first result that depends on it, and the hashes never
+     * converge again.
+     */
     @Test
     void H06_statesThatDifferStayDifferent() {
         TestGrid one = TestGrid.withSession();
@@ -99,8 +102,7 @@ class RunningHashTest {
         one.run(TestGrid.put("m", "k", "right"));
         two.run(TestGrid.put("m", "k", "wrong"));
         long afterTheFault = one.state.hash();
-        two.state =
-                withHash(two.state, afterTheFault); // as if the bytes had changed in memory, after they were applied
+        two.state = withHash(two.state, afterTheFault); // simulates memory corruption after the entry was applied
         for (int i = 0; i < 3; i++) {
             one.run(TestGrid.put("m", "k", "later"));
             two.run(TestGrid.put("m", "k", "later"));

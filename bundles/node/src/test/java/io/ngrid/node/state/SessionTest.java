@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** [S1] to [S3] in small. The queue is created by sequence 1. */
+/** The session rules [S1] to [S3]. Sequence 1 creates the queue. */
 class SessionTest {
     private final TestGrid grid = TestGrid.withSession();
 
@@ -33,7 +33,7 @@ class SessionTest {
     }
 
     @Test
-    void H01_aRepeatedOfferIsAnsweredFromItsResultAndHasNoSecondEffect() {
+    void H01_retriedOfferReturnsStoredResultWithoutSecondEffect() {
         Outcome first = grid.execute(2, 1, offer("q", "a"));
         GridState after = grid.state;
         assertThat(first).isEqualTo(new Outcome.Executed(new Result.Flag(true)));
@@ -44,7 +44,7 @@ class SessionTest {
     }
 
     @Test
-    void H34_aRepeatedPollGetsTheSameElementWhileOthersTakeOn() {
+    void H34_retriedPollReturnsSameElementAfterLaterPolls() {
         grid.execute(2, 1, offer("q", "a", "b"));
         Outcome.Executed first = (Outcome.Executed) grid.execute(3, 1, poll("q"));
         Outcome.Executed second = (Outcome.Executed) grid.execute(4, 1, poll("q"));
@@ -85,7 +85,7 @@ class SessionTest {
     }
 
     @Test
-    void theFloorNeverFalls() {
+    void floorNeverDecreases() {
         grid.execute(5, 5, offer("q", "e"));
         grid.execute(6, 2, offer("q", "f"));
         assertThat(grid.state.sessions().get(SESSION).get().floor()).isEqualTo(5);
@@ -109,7 +109,7 @@ class SessionTest {
     }
 
     @Test
-    void aRequestIsObeyedInWhatItSaysOfOthersEvenIfItIsNotExecuted() {
+    void appliesFloorAndClosedSequencesEvenIfRequestIsNotExecuted() {
         assertThat(grid.apply(new Command.Execute(SESSION, 9, 2, List.of(3L), List.of(4L), poll("q"))))
                 .isEqualTo(new Outcome.Gap(2));
         assertThat(grid.execute(3, 1, offer("q", "x"))).isEqualTo(new Outcome.Settled());
@@ -119,7 +119,7 @@ class SessionTest {
     }
 
     @Test
-    void aClosedSequenceIsNoGapAndNeverExecuted() {
+    void closedSequenceIsNotAGapAndIsNeverExecuted() {
         assertThat(grid.apply(new Command.Execute(SESSION, 4, 1, List.of(2L, 3L), List.of(), offer("q", "c"))))
                 .isEqualTo(new Outcome.Executed(new Result.Flag(true)));
         assertThat(grid.execute(3, 1, offer("q", "b"))).isEqualTo(new Outcome.Settled());
@@ -147,14 +147,14 @@ class SessionTest {
 
     @Test
     void anUnknownSessionExecutesNothing() {
-        Command stranger = new Command.Execute(new UUID(0, 99), 1, 1, List.of(), List.of(), offer("q", "a"));
-        assertThat(grid.apply(stranger)).isEqualTo(new Outcome.SessionUnknown());
+        Command unknown = new Command.Execute(new UUID(0, 99), 1, 1, List.of(), List.of(), offer("q", "a"));
+        assertThat(grid.apply(unknown)).isEqualTo(new Outcome.SessionUnknown());
         assertThat(grid.apply(new Command.CloseSession(new UUID(0, 99)))).isEqualTo(new Outcome.SessionUnknown());
         assertThat(grid.state.readyCount("q")).isZero();
     }
 
     @Test
-    void openingAgainChangesNothing() {
+    void openingIsIdempotent() {
         grid.execute(2, 1, offer("q", "a"));
         var before = grid.state.sessions();
         assertThat(grid.open(SESSION, NODE_1, 1)).isEqualTo(new Outcome.Opened(SESSION));
@@ -162,7 +162,7 @@ class SessionTest {
     }
 
     @Test
-    void aLaterStartEndsTheSessionsOfEarlierOnesOfItsStorageOnly() {
+    void restartEndsOnlyEarlierSessionsOfSameStorage() {
         UUID other = new UUID(0, 2);
         UUID later = new UUID(0, 3);
         grid.open(other, NODE_2, 1);
@@ -177,7 +177,7 @@ class SessionTest {
     }
 
     @Test
-    void anEndedSessionIsNotOpenedAgain() {
+    void endedSessionCannotBeReopened() {
         Command offer = new Command.Execute(SESSION, 2, 1, List.of(), List.of(), offer("q", "a"));
         grid.apply(offer);
         grid.apply(new Command.CloseSession(SESSION));
@@ -197,7 +197,7 @@ class SessionTest {
     }
 
     @Test
-    void closingASessionReleasesWhatItPolled() {
+    void closingSessionReleasesPolledBodies() {
         grid.execute(2, 1, offer("q", "a", "b", "c"));
         grid.execute(3, 1, new QueueAction.Poll("q", 2));
         assertThat(grid.apply(new Command.CloseSession(SESSION))).isEqualTo(new Outcome.Executed(new Result.Done()));
@@ -207,7 +207,7 @@ class SessionTest {
     }
 
     @Test
-    void whatIsSettledCountsFromTheFloor() {
+    void tracksSettledSequencesAboveTheFloor() {
         assertThat(grid.state.firstUnsettled(SESSION)).isEqualTo(2);
         grid.apply(new Command.Execute(SESSION, 9, 3, List.of(4L, 7L), List.of(3L), poll("q")));
         assertThat(grid.state.firstUnsettled(SESSION)).isEqualTo(5);
@@ -222,7 +222,7 @@ class SessionTest {
     }
 
     @Test
-    void aLeapOfTheFloorCostsNoWalk() {
+    void largeFloorJumpDoesNotIterateOverSequences() {
         grid.execute(2, 1, offer("q", "a"));
         grid.execute(3, 1, poll("q"));
         long far = ByteReader.MAX_SEQUENCE;

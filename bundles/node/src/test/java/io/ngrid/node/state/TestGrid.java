@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A state that is fed with commands, its log, and the bodies that are live. */
+/** Applies commands to a state, and tracks its log and live bodies. */
 public final class TestGrid {
     static final UUID SESSION = new UUID(0, 1);
     static final Member NODE_1 = new Member(new NodeId("node-1"), new StorageId(new UUID(7, 1)));
@@ -36,8 +36,8 @@ public final class TestGrid {
     public GridState state = GridState.EMPTY;
     private long sequence;
 
-    /** Log time that has passed besides 10 ns an entry. */
-    private long passedNanos;
+    /** Log time elapsed in addition to 10 ns per entry. */
+    private long elapsedNanos;
 
     public static TestGrid withSession() {
         TestGrid grid = new TestGrid();
@@ -47,7 +47,7 @@ public final class TestGrid {
 
     @Nullable
     Outcome apply(EntryKind kind, byte[] payload) {
-        LogEntry entry = new LogEntry(log.size() + 1, 1, log.size() * 10L + passedNanos, kind, payload);
+        LogEntry entry = new LogEntry(log.size() + 1, 1, log.size() * 10L + elapsedNanos, kind, payload);
         log.add(entry);
         ApplyResult applied = state.apply(entry);
         state = applied.state();
@@ -55,17 +55,17 @@ public final class TestGrid {
         return applied.outcome();
     }
 
-    /** Lets log time pass; nothing happens before the next entry. */
-    void pass(long nanos) {
-        passedNanos += nanos;
+    /** Advances log time, which takes effect with the next entry. */
+    void advance(long nanos) {
+        elapsedNanos += nanos;
     }
 
     /** The log time of the next entry. */
     long now() {
-        return log.size() * 10L + passedNanos;
+        return log.size() * 10L + elapsedNanos;
     }
 
-    /** Does what the leader does when something is due [R6], until nothing is. */
+    /** Appends tick entries, as the leader does, until no deadline is due [R6]. */
     void tick() {
         while (state.nextDeadline() <= now()) {
             apply(EntryKind.TICK, new byte[0]);
@@ -75,7 +75,7 @@ public final class TestGrid {
     Outcome apply(Command command) {
         Outcome outcome = apply(EntryKind.COMMAND, CommandCodec.encode(command));
         if (outcome == null) {
-            throw new AssertionError("a command has an outcome");
+            throw new AssertionError("a command must have an outcome");
         }
         return outcome;
     }
@@ -84,7 +84,7 @@ public final class TestGrid {
         apply(EntryKind.CONFIGURATION, new Configuration(new ClusterId(new UUID(1, 1)), List.of(voters), 0).encode());
     }
 
-    public void raise(int level) {
+    public void upgradeTo(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE_1), 0);
         apply(EntryKind.CONFIGURATION, alone.atLevel(level).encode());
     }
@@ -93,7 +93,7 @@ public final class TestGrid {
         return apply(new Command.OpenSession(session, owner, start));
     }
 
-    /** Executes an action under the next sequence of {@link #SESSION}; everything before it is settled. */
+    /** Executes an action with the next sequence of {@link #SESSION}, and settles all earlier ones. */
     public Result run(Action action) {
         sequence++;
         return ((Outcome.Executed) execute(sequence, sequence, action)).result();
@@ -128,7 +128,7 @@ public final class TestGrid {
         return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** The elements that a result refers to. */
+    /** The bodies that a poll result references. */
     List<String> elements(Result result) {
         Result.Polled polled = (Result.Polled) result;
         return polled.sequences().stream()

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Says how fast entries are applied; a machine's speed is not asserted. */
+/** Prints the apply throughput. It is not asserted, because it depends on the machine. */
 @Tag("full")
 class ThroughputTest {
     private static final int ENTRIES = 300_000;
@@ -45,7 +45,7 @@ class ThroughputTest {
             double seconds = (System.nanoTime() - begin) / 1e9;
             System.out.printf("apply: %,.0f entries a second%n", ENTRIES / seconds);
             assertThat(state.readyCount("q")).isZero();
-            assertThat(bodies).isEqualTo(ENTRIES - WINDOW / 2 - 1); // those polled last are still owed
+            assertThat(bodies).isEqualTo(ENTRIES - WINDOW / 2 - 1); // the bodies of the last polls are still retained
         }
     }
 }

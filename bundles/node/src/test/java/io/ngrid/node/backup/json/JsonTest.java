@@ -60,7 +60,7 @@ class JsonTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBack() {
+    void roundTrips() {
         for (int i = 0; i < 5_000; i++) {
             Map<String, Object> object = object(3);
             String written = ObjectRenderer.of(object, Integer.MAX_VALUE);
@@ -69,10 +69,10 @@ class JsonTest {
         }
     }
 
-    /** A changed text is refused, or is the text of another object: nothing in it is passed over. */
+    /** A mutated text is either rejected or parsed into an object that round-trips. */
     @Test
-    void whateverTheTextNothingElseIsThrown() {
-        int refused = 0;
+    void throwsOnlyIllegalArgumentForMutatedInput() {
+        int rejected = 0;
         for (int i = 0; i < 50_000; i++) {
             StringBuilder written = new StringBuilder(String.valueOf(ObjectRenderer.of(object(2), Integer.MAX_VALUE)));
             int at = random.nextInt(written.length());
@@ -86,11 +86,11 @@ class JsonTest {
                 assertThat(JsonReader.object(String.valueOf(ObjectRenderer.of(read, Integer.MAX_VALUE))))
                         .isEqualTo(read);
             } catch (IllegalArgumentException e) {
-                refused++;
+                rejected++;
                 assertThat(e).hasMessageStartingWith("invalid JSON at character ");
             }
         }
-        assertThat(refused).isGreaterThan(20_000);
+        assertThat(rejected).isGreaterThan(20_000);
     }
 
     @ParameterizedTest
@@ -127,21 +127,21 @@ class JsonTest {
                 "{\"a\":1}//",
                 "\uFEFF{}"
             })
-    void whatIsNoObjectIsRefused(String text) {
+    void rejectsInvalidObjects(String text) {
         assertThatThrownBy(() -> JsonReader.object(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Somebody may look at an export on a terminal. */
+    /** An export may be viewed on a terminal. */
     @Test
-    void whatMustNotBePrintedIsEscapedAndComesBack() {
-        String nasty = "\"a\\\u001b[31m\n\u202eb\ud83d\ude00\udc00";
-        String line = ObjectRenderer.of(Map.of("k", nasty));
+    void escapesUnprintableCharacters() {
+        String unprintable = "\"a\\\u001b[31m\n\u202eb\ud83d\ude00\udc00";
+        String line = ObjectRenderer.of(Map.of("k", unprintable));
         assertThat(line).isEqualTo("{\"k\":\"\\\"a\\\\\\u001b[31m\\n\\u202eb\ud83d\ude00\\udc00\"}");
-        assertThat(JsonReader.object(line)).containsEntry("k", nasty);
+        assertThat(JsonReader.object(line)).containsEntry("k", unprintable);
     }
 
     @Test
-    void theDepthIsLimited() {
+    void limitsNestingDepth() {
         String deepest = "[".repeat(JsonReader.MAX_DEPTH - 1) + "]".repeat(JsonReader.MAX_DEPTH - 1);
         assertThat(JsonReader.object("{\"a\":" + deepest + "}")).hasSize(1);
         assertThatThrownBy(() -> JsonReader.object("{\"a\":[" + deepest + "]}"))
@@ -191,7 +191,7 @@ class JsonTest {
     private record Numbers(double none, BigDecimal large, byte[] bytes, NodeId node) {}
 
     @Test
-    void objectsShowTheirFields() {
+    void rendersFieldsOfObjects() {
         assertThat(ObjectRenderer.of(new Thing(), 1_000))
                 .isEqualTo(
                         "{\"id\":\"own\",\"day\":\"2024-02-29\",\"pairs\":[{\"key\":3,\"value\":[1,2]}],\"nothing\":null,"

@@ -47,21 +47,21 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 public class StateCodecTest {
-    /** Every field of a state is random, so that one left out is seen. */
+    /** Every field is random, so that the test detects one that is not encoded. */
     @Property
-    void H11_aStateComesBackEqual(@ForAll long seed) throws IOException {
+    void H11_stateRoundTrips(@ForAll long seed) throws IOException {
         GridState state = random(seed);
-        GridState back = read(write(state));
-        assertThat(back.appliedIndex()).isEqualTo(state.appliedIndex());
-        assertThat(back.appliedEpoch()).isEqualTo(state.appliedEpoch());
-        assertThat(back.time()).isEqualTo(state.time());
-        assertThat(back.configuration()).isEqualTo(state.configuration());
-        assertThat(back.used()).isEqualTo(state.used());
-        assertThat(back.queues()).isEqualTo(state.queues());
-        assertThat(back.maps()).isEqualTo(state.maps());
-        assertThat(back.sessions()).isEqualTo(state.sessions());
-        assertThat(back.ended()).isEqualTo(state.ended());
-        assertThat(back).isEqualTo(state).hasSameHashCodeAs(state);
+        GridState decoded = read(write(state));
+        assertThat(decoded.appliedIndex()).isEqualTo(state.appliedIndex());
+        assertThat(decoded.appliedEpoch()).isEqualTo(state.appliedEpoch());
+        assertThat(decoded.time()).isEqualTo(state.time());
+        assertThat(decoded.configuration()).isEqualTo(state.configuration());
+        assertThat(decoded.used()).isEqualTo(state.used());
+        assertThat(decoded.queues()).isEqualTo(state.queues());
+        assertThat(decoded.maps()).isEqualTo(state.maps());
+        assertThat(decoded.sessions()).isEqualTo(state.sessions());
+        assertThat(decoded.ended()).isEqualTo(state.ended());
+        assertThat(decoded).isEqualTo(state).hasSameHashCodeAs(state);
     }
 
     @Property
@@ -92,20 +92,24 @@ public class StateCodecTest {
     }
 
     @Property(tries = 100)
-    void aStateCutShortIsNotRead(@ForAll long seed) throws IOException {
+    void rejectsTruncatedState(@ForAll long seed) throws IOException {
         byte[] bytes = write(random(seed));
         for (int length = 0; length < bytes.length; length += 1 + bytes.length / 50) {
-            byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> read(cut)).isInstanceOf(EOFException.class);
+            byte[] truncated = Arrays.copyOf(bytes, length);
+            assertThatThrownBy(() -> read(truncated)).isInstanceOf(EOFException.class);
         }
     }
 
-    /** Only a bug writes such a state, or somebody who knows the checksums: whoever reads it must survive that. */
+    /**
+     * Only a bug, or an attacker who recomputes the checksums, produces such a state. The reader must still fail
+     * cleanly.
+     */
     @Property(tries = 2_000)
-    void aSpoiledStateIsReadOrRefused(@ForAll long seed, @ForAll int at, @ForAll byte spoil) throws IOException {
+    void corruptStateIsDecodedOrRejected(@ForAll long seed, @ForAll int at, @ForAll byte corruptByte)
+            throws IOException {
         byte[] bytes = write(random(seed));
         int first = Math.floorMod(at, bytes.length);
-        Arrays.fill(bytes, first, Math.min(bytes.length, first + 1 + Math.floorMod(seed, 9)), spoil);
+        Arrays.fill(bytes, first, Math.min(bytes.length, first + 1 + Math.floorMod(seed, 9)), corruptByte);
         try {
             StateCodec.read(new DataInputStream(new ByteArrayInputStream(bytes)));
         } catch (EOFException e) {
@@ -116,11 +120,11 @@ public class StateCodecTest {
     }
 
     @Test
-    void atTheFirstLevelTheFormatIsTheOneThatEveryVersionReads() throws IOException {
+    void firstLevelUsesOldestFormat() throws IOException {
         TestGrid grid = TestGrid.withSession();
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("old", "bytes", "bytes")));
         assertThat(write(grid.state)).startsWith(3);
-        grid.raise(1);
+        grid.upgradeTo(1);
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("new", "bytes", "bytes")));
         assertThat(write(grid.state)).startsWith(4);
         assertThat(grid.state.maps().get("old").get().keyLevel()).isZero();
@@ -128,12 +132,12 @@ public class StateCodecTest {
     }
 
     @Test
-    void theBeginningComesBack() throws IOException {
+    void emptyStateRoundTrips() throws IOException {
         assertThat(read(write(GridState.EMPTY))).isEqualTo(GridState.EMPTY);
     }
 
     @Test
-    void largeValuesComeBack() throws IOException {
+    void largeValuesRoundTrip() throws IOException {
         byte[] large = new byte[3_000_001];
         new Random(1).nextBytes(large);
         TestGrid grid = TestGrid.withSession();
@@ -143,7 +147,7 @@ public class StateCodecTest {
     }
 
     @Test
-    void anotherFormatAndASenselessLengthAreRefused() throws IOException {
+    void rejectsUnknownFormatAndInvalidLength() throws IOException {
         byte[] bytes = write(GridState.EMPTY);
         byte[] other = bytes.clone();
         other[0] = 1;
@@ -170,82 +174,86 @@ public class StateCodecTest {
     }
 
     private static GridState random(long seed) {
-        Samples some = new Samples(seed);
-        int level = some.below(3);
+        Samples samples = new Samples(seed);
+        int level = samples.below(3);
         Map<String, QueueState> queues = TreeMap.empty();
         Map<String, MapState> maps = TreeMap.empty();
         Map<UUID, SessionState> sessions = HashMap.empty();
         Map<UUID, EndedSession> ended = HashMap.empty();
-        for (int i = some.below(4); i > 0; i--) {
-            QueueState queue = queue(some);
+        for (int i = samples.below(4); i > 0; i--) {
+            QueueState queue = queue(samples);
             queues = queues.put(queue.settings().name(), queue);
-            MapState map = map(some, level == 0 ? 0 : some.below(level + 1));
+            MapState map = map(samples, level == 0 ? 0 : samples.below(level + 1));
             maps = maps.put(map.settings().name(), map);
-            sessions = sessions.put(some.uuid(), session(some));
-            ended = ended.put(some.uuid(), new EndedSession(new StorageId(some.uuid()), some.number()));
+            sessions = sessions.put(samples.uuid(), session(samples));
+            ended = ended.put(samples.uuid(), new EndedSession(new StorageId(samples.uuid()), samples.number()));
         }
-        Configuration configuration = level == 0 && some.below(2) == 0
+        Configuration configuration = level == 0 && samples.below(2) == 0
                 ? null
-                : new Configuration(new ClusterId(some.uuid()), List.of(some.member()), some.below(2), level);
+                : new Configuration(new ClusterId(samples.uuid()), List.of(samples.member()), samples.below(2), level);
         return new GridState(
-                some.number(),
-                some.number(),
-                some.number(),
+                samples.number(),
+                samples.number(),
+                samples.number(),
                 configuration,
-                some.below(2) == 0 ? null : configuration,
+                samples.below(2) == 0 ? null : configuration,
                 queues,
                 maps,
                 sessions,
                 ended,
-                level == 0 ? Tombstones.NONE : deleted(some),
-                some.below(2) == 0,
+                level == 0 ? Tombstones.NONE : deleted(samples),
+                samples.below(2) == 0,
                 ExpiryIndex.EMPTY,
                 Producers.NONE,
-                some.number());
+                samples.number());
     }
 
-    private static Tombstones deleted(Samples some) {
+    private static Tombstones deleted(Samples samples) {
         Tombstones deleted = Tombstones.NONE;
-        for (int i = some.below(4); i > 0; i--) {
-            deleted = deleted.withQueue(some.text(), some.number()).withMap(some.text(), some.number());
+        for (int i = samples.below(4); i > 0; i--) {
+            deleted = deleted.withQueue(samples.text(), samples.number()).withMap(samples.text(), samples.number());
         }
         return deleted;
     }
 
-    private static QueueState queue(Samples some) {
-        QueueSettings settings = some.queueSettings().with(DeliverySettings.UNSET);
-        long head = some.sequence();
-        long tail = head + some.below((int) settings.capacity() + 1);
-        return new QueueState(some.number(), settings, head, tail, some.number(), some.number());
+    private static QueueState queue(Samples samples) {
+        QueueSettings settings = samples.queueSettings().with(DeliverySettings.UNSET);
+        long head = samples.sequence();
+        long tail = head + samples.below((int) settings.capacity() + 1);
+        return new QueueState(samples.number(), settings, head, tail, samples.number(), samples.number());
     }
 
-    private static MapState map(Samples some, int keyLevel) {
+    private static MapState map(Samples samples, int keyLevel) {
         OrderedMap<ByteKey, StoredValue> entries = OrderedMap.empty();
-        for (byte[] key : some.list(some::bytes)) {
-            entries = entries.put(new ByteKey(key), new StoredValue(some.bytes(), some.number()));
+        for (byte[] key : samples.list(samples::bytes)) {
+            entries = entries.put(new ByteKey(key), new StoredValue(samples.bytes(), samples.number()));
         }
         long bytes = 0;
         for (var entry : entries) {
             bytes += entry.getKey().length() + entry.getValue().value().length;
         }
-        long created = some.number();
+        long created = samples.number();
         return new MapState(
                 created,
-                some.mapSettings(),
+                samples.mapSettings(),
                 entries,
                 bytes,
-                some.number(),
-                some.number(),
+                samples.number(),
+                samples.number(),
                 keyLevel,
                 MapHistory.from(created));
     }
 
-    private static SessionState session(Samples some) {
+    private static SessionState session(Samples samples) {
         StoredResults results = StoredResults.NONE;
-        for (long sequence : some.list(some::sequence)) {
-            results = results.get(sequence) == null ? results.with(sequence, 1, some.result()) : results;
+        for (long sequence : samples.list(samples::sequence)) {
+            results = results.get(sequence) == null ? results.with(sequence, 1, samples.result()) : results;
         }
         return SessionState.of(
-                some.member(), some.number(), some.sequence(), HashSet.ofAll(some.list(some::sequence)), results);
+                samples.member(),
+                samples.number(),
+                samples.sequence(),
+                HashSet.ofAll(samples.list(samples::sequence)),
+                results);
     }
 }
