@@ -69,7 +69,7 @@ class AbortedBackupTest {
         caller.interrupt();
         assertThat(outcome.get())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("interrupted; nothing was left of the backup");
+                .hasMessage("interrupted; the partial backup was deleted");
         assertThat(backup).doesNotExist();
     }
 

@@ -114,7 +114,7 @@ class ExportImportTest {
             ((NodeView) node).backup(backup, line -> {});
             assertThatThrownBy(() -> export(first.dataDirectory(), Selection.ALL, null, new ArrayList<>()))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("is in use: stop its node");
+                    .hasMessageContaining("is in use: stop the node");
         }
         List<String> notes = new ArrayList<>();
         List<String> exported = export(backup, Selection.ALL, null, notes);
@@ -128,7 +128,7 @@ class ExportImportTest {
             NodeView view = (NodeView) imported;
             assertThat(view.importLines(lines, false, line -> {}))
                     .isEqualTo(
-                            "put here: queue bytes = 3, queue empty = 0, queue orders = 2, queue texts = 6, map orders = 1,"
+                            "loaded: queue bytes = 3, queue empty = 0, queue orders = 2, queue texts = 6, map orders = 1,"
                                     + " map texts = 5");
             assertFilled(imported);
             assertThatThrownBy(() -> view.importLines(lines, false, line -> {}))
@@ -163,7 +163,7 @@ class ExportImportTest {
         try (NGridNode node = NGridNodes.start(config("first"))) {
             for (boolean append : List.of(false, true)) { // first into a new map, then into an existing one
                 assertThat(((NodeView) node).importLines(file, append, line -> {}))
-                        .isEqualTo("put here: map m = 1");
+                        .isEqualTo("loaded: map m = 1");
             }
         }
     }
@@ -211,7 +211,7 @@ class ExportImportTest {
                 settings + element + element + element,
                 "line 4: queue q has more lines than the 2 that",
                 settings + element + "{\"queue\":\"q\",\"element\":1}",
-                "line 3: it needs a member element with a text",
+                "line 3: expected a string member element",
                 settings + element + "{\"queue\":\"q\"",
                 "line 3: invalid JSON at character 13",
                 element,
@@ -254,9 +254,9 @@ class ExportImportTest {
             view.backup(backup, line -> {});
             assertThatThrownBy(() -> view.backup(backup, line -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage(backup + " exists already: name a directory that does not");
+                    .hasMessage(backup + " already exists: specify a new directory");
             assertThatThrownBy(() -> view.backup(directory.resolve("none/backup"), line -> {}))
-                    .hasMessage("there is no directory " + directory.resolve("none") + ": make it, or mount its disk");
+                    .hasMessage("directory " + directory.resolve("none") + " does not exist: create it, or mount its disk");
             assertThatThrownBy(() -> view.backup(directory.resolve("first/backup"), line -> {}))
                     .hasMessageContaining("is in the data directory of the node");
 

@@ -172,7 +172,7 @@ class FeatureLevelTest {
         Map<String, Long> before = checksums(data(2));
         assertThatThrownBy(() -> start(2, OLD))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("at feature level " + NEW + ", and this version of NGrid knows 0 at most")
+                .hasMessageContaining("at feature level " + NEW + ", but this version of NGrid supports at most level 0")
                 .hasMessageContaining("install a newer version");
         assertThat(checksums(data(2))).isEqualTo(before);
         start(2, NEW);

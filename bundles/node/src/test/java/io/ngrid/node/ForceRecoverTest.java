@@ -128,7 +128,7 @@ class ForceRecoverTest {
         await().atMost(TIMEOUT)
                 .until(
                         () -> view(2).status().reason(),
-                        reason -> reason.contains("another cluster ID")
+                        reason -> reason.contains("cluster ID mismatch")
                                 && reason.contains("set its data directory aside, and start it"));
         assertThat(view(3).status().voters()).containsExactly(new NodeId("node-3"));
         stop(2);

@@ -134,7 +134,7 @@ class LeadershipTransferTest {
             await().atMost(Timeouts.HANG)
                     .until(() -> id(3).equals(nodes.get(0).leader().orElse(null)));
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
-            assertThatThrownBy(() -> transfer(1, id(2))).hasMessage("node-3 leads: do it there");
+            assertThatThrownBy(() -> transfer(1, id(2))).hasMessage("node-3 is the leader: run the command there");
             assertThat(transfer(1, id(3)).summary()).isEqualTo("node-3 leads now, after 0 ms");
             long from = System.nanoTime();
             assertThat(transfer(3, id(2)).leader()).isEqualTo(id(2));

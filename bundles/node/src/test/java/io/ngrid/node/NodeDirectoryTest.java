@@ -110,7 +110,7 @@ class NodeDirectoryTest {
                         .verifyOffline()
                         .report()
                         .files())
-                .filteredOn(file -> file.note().equals("no start looks at it"))
+                .filteredOn(file -> file.note().equals("ignored by the node"))
                 .extracting(FileCheck::file)
                 .containsExactlyInAnyOrderElementsOf(strays.stream()
                         .map(path -> data().relativize(path).toString())

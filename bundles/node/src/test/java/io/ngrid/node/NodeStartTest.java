@@ -239,7 +239,7 @@ class NodeStartTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(expected)
                 .hasMessageContaining("Keep a copy of " + config.dataDirectory())
-                .hasMessageContaining("restore the directory from a backup, or set it aside to start empty");
+                .hasMessageContaining("restore the directory from a backup, or move it aside to start empty");
     }
 
     @Test

@@ -107,7 +107,7 @@ class RollbackTest {
         await().atMost(TIMEOUT).until(() -> nodes[2].state() == NodeState.DEGRADED);
         assertThat(nodes[2].reason()).contains("node-1", "had acknowledged", "may be the last log");
         await().atMost(TIMEOUT).until(() -> nodes[1].leader().isEmpty());
-        await().untilAsserted(() -> assertThat(nodes[1].reason()).contains("without a vote: node-3"));
+        await().untilAsserted(() -> assertThat(nodes[1].reason()).contains("unable to vote: node-3"));
     }
 
     @Test

@@ -98,7 +98,7 @@ class WorkersAtCloseTest {
                     node.queue("forming", Codecs.string()), ConsumerSettings.DEFAULT, element -> {});
             Thread receiver = threads("forming-receive").get(0);
             await().atMost(TIMEOUT)
-                    .until(() -> Arrays.toString(receiver.getStackTrace()).contains("ClusterCalls.result"));
+                    .until(() -> Arrays.toString(receiver.getStackTrace()).contains("ClusterCalls.await("));
             consumer.close();
             assertThat(receiver.isAlive()).isFalse();
         }
