@@ -134,17 +134,17 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
             CompletableFuture<GridClient.ReadResult> read =
                     client.read(new Query.QueueSize("any"), STATUS_TIMEOUT_NANOS);
             client.awaited(read);
-            GridClient.ReadResult answer = getOrNull(read, end);
-            index = answer == null ? 0 : answer.index(); // covers every write that any node has acknowledged
+            GridClient.ReadResult result = getOrNull(read, end);
+            index = result == null ? 0 : result.index(); // covers every write that any node has acknowledged
         }
         NodeStatus current = getOrNull(engine.operations().status(index, end - System.nanoTime()), end);
         return current == null ? status() : current;
     }
 
     /** Returns null on failure or timeout, so that the caller can fall back to the last known status. */
-    private static <T> @Nullable T getOrNull(CompletableFuture<T> answer, long endNanos) {
+    private static <T> @Nullable T getOrNull(CompletableFuture<T> future, long endNanos) {
         try {
-            return answer.get(endNanos - System.nanoTime() + GRACE_NANOS, TimeUnit.NANOSECONDS);
+            return future.get(endNanos - System.nanoTime() + GRACE_NANOS, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;
@@ -216,9 +216,9 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         return backups.importLines(file, append, progress);
     }
 
-    private static <T> T await(CompletableFuture<T> answer, String activity) {
+    private static <T> T await(CompletableFuture<T> future, String activity) {
         try {
-            return answer.get();
+            return future.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted " + activity, e);

@@ -256,7 +256,8 @@ class ExportImportTest {
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage(backup + " already exists: specify a new directory");
             assertThatThrownBy(() -> view.backup(directory.resolve("none/backup"), line -> {}))
-                    .hasMessage("directory " + directory.resolve("none") + " does not exist: create it, or mount its disk");
+                    .hasMessage(
+                            "directory " + directory.resolve("none") + " does not exist: create it, or mount its disk");
             assertThatThrownBy(() -> view.backup(directory.resolve("first/backup"), line -> {}))
                     .hasMessageContaining("is in the data directory of the node");
 

@@ -172,7 +172,8 @@ class FeatureLevelTest {
         Map<String, Long> before = checksums(data(2));
         assertThatThrownBy(() -> start(2, OLD))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("at feature level " + NEW + ", but this version of NGrid supports at most level 0")
+                .hasMessageContaining(
+                        "at feature level " + NEW + ", but this version of NGrid supports at most level 0")
                 .hasMessageContaining("install a newer version");
         assertThat(checksums(data(2))).isEqualTo(before);
         start(2, NEW);

@@ -34,7 +34,7 @@ public final class NodeOperations {
 
     /** An operation that only the leader can start. It completes the future when it has finished. */
     private interface LeaderOperation {
-        void begin(ReplicatedGroup leading, CompletableFuture<String> result);
+        void start(ReplicatedGroup group, CompletableFuture<String> result);
     }
 
     /** Records that this node must be force-recovered at its next start [M7]. */
@@ -132,7 +132,7 @@ public final class NodeOperations {
         return result;
     }
 
-    private CompletableFuture<String> onLeader(LeaderOperation onLeader) {
+    private CompletableFuture<String> onLeader(LeaderOperation operation) {
         return submit(result -> {
             ReplicatedGroup group = supervisor.lifecycle.isDegraded() ? null : node.group();
             NodeId leader = group == null ? null : group.leader();
@@ -142,11 +142,11 @@ public final class NodeOperations {
             if (!leader.equals(self)) {
                 throw new IllegalStateException(leader + " is the leader: run the command there");
             }
-            onLeader.begin(group, result);
+            operation.start(group, result);
         });
     }
 
-    private ReplicatedGroup member() {
+    private ReplicatedGroup requireGroup() {
         ReplicatedGroup group = node.group();
         if (group == null || supervisor.lifecycle.isDegraded()) {
             throw new IllegalStateException("node " + self + " has no state to read: it is " + supervisor.state());
@@ -190,12 +190,12 @@ public final class NodeOperations {
      * @return completed once the checkpoint exists; cancel it to withdraw the request
      */
     public CompletableFuture<Void> checkpoint(long index) {
-        return submit(result -> member().checkpoint(index, result));
+        return submit(result -> requireGroup().checkpoint(index, result));
     }
 
     /** The current log time, which also advances while nothing is written [T1]. */
     public CompletableFuture<Long> logTime() {
-        return submit(result -> result.complete(member().logTime()));
+        return submit(result -> result.complete(requireGroup().logTime()));
     }
 
     /**
@@ -206,7 +206,7 @@ public final class NodeOperations {
      */
     public <T> CompletableFuture<T> copy(BiFunction<Group, Consumer<String>, T> reader) {
         return submit(result -> {
-            Group store = member().store();
+            Group store = requireGroup().store();
             backupTask.start(step -> reader.apply(store, step), result);
         });
     }
@@ -228,8 +228,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> upgrade(boolean withoutAbsent) {
-        return onLeader(
-                (leading, result) -> result.complete(upgrades.raise(leading, node.connections(), withoutAbsent)));
+        return onLeader((group, result) -> result.complete(upgrades.raise(group, node.connections(), withoutAbsent)));
     }
 
     /**
@@ -238,8 +237,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> promote(NodeId learner) {
-        return onLeader(
-                (leading, result) -> membership.promote(learner, leading, node.connections(), node.now(), result));
+        return onLeader((group, result) -> membership.promote(learner, group, node.connections(), node.now(), result));
     }
 
     /**
@@ -248,8 +246,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> remove(NodeId member) {
-        return onLeader(
-                (leading, result) -> membership.remove(member, leading, node.connections(), node.now(), result));
+        return onLeader((group, result) -> membership.remove(member, group, node.connections(), node.now(), result));
     }
 
     /**
@@ -259,8 +256,8 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> replicationQuorum(int value) {
-        return onLeader((leading, result) ->
-                membership.setReplicationQuorum(value, leading, node.connections(), node.now(), result));
+        return onLeader((group, result) ->
+                membership.setReplicationQuorum(value, group, node.connections(), node.now(), result));
     }
 
     /**

@@ -237,8 +237,8 @@ public final class ReplicatedGroup {
         reader.tick(state.now);
         Optional<String> full = storage.full();
         if (state.role != null) {
-            state.role.requests.storageFull(full.orElse(""));
-            state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : "");
+            state.role.requests.storageFull(full.orElse(null));
+            state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : null);
         }
         election.reportDisk(full.isPresent() || storage.isImpaired() || hung, hung);
         rollbacks.tick(state().configuration(), lanes.checkpoint(), state.now);
@@ -271,7 +271,7 @@ public final class ReplicatedGroup {
         }
         Optional<String> division = agreement.division();
         if (state.role != null) {
-            state.role.requests.suspend(division.orElse(""));
+            state.role.requests.suspend(division.orElse(null));
         }
         if (!division.equals(reportedDivision)) {
             reportedDivision = division;

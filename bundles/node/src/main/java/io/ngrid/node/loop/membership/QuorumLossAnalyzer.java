@@ -93,8 +93,8 @@ public final class QuorumLossAnalyzer {
 
     private void requireNoLeader(@Nullable NodeId local) {
         NodeId leader = local;
-        for (Heartbeat beat : peers.lastHeartbeats()) {
-            leader = leader == null && !beat.lostLeader() ? beat.leader() : leader;
+        for (Heartbeat heartbeat : peers.lastHeartbeats()) {
+            leader = leader == null && !heartbeat.lostLeader() ? heartbeat.leader() : leader;
         }
         if (leader != null) {
             throw new IllegalStateException("the cluster has a leader, " + leader + ": recovery is not needed");
@@ -103,8 +103,8 @@ public final class QuorumLossAnalyzer {
 
     /** A connected voter that has not sent a heartbeat yet is assumed to be healthy. */
     private boolean canVote(Member voter, Connections connections) {
-        Heartbeat beat = peers.lastHeartbeat(voter.node());
-        return connections.isConnected(voter) && (beat == null || beat.healthy());
+        Heartbeat heartbeat = peers.lastHeartbeat(voter.node());
+        return connections.isConnected(voter) && (heartbeat == null || heartbeat.healthy());
     }
 
     private Analysis report(LocalNode local, Connections connections) {
@@ -117,25 +117,26 @@ public final class QuorumLossAnalyzer {
                 "its log ends at entry " + longest + " (this node"
                         + (local.isHealthy() ? ")" : ", which is damaged)")));
         for (Member voter : local.configuration().allVoters()) {
-            Heartbeat beat = connections.isConnected(voter) ? peers.lastHeartbeat(voter.node()) : null;
+            Heartbeat heartbeat = connections.isConnected(voter) ? peers.lastHeartbeat(voter.node()) : null;
             if (voter.equals(local.member())) {
                 continue;
             }
-            if (beat == null) {
+            if (heartbeat == null) {
                 missing.add(voter.node().value());
                 lines.append(line(voter, "not reachable"));
                 continue;
             }
-            epoch = Math.max(epoch, beat.epoch());
+            epoch = Math.max(epoch, heartbeat.epoch());
             lines.append(line(
-                    voter, "its log ends at entry " + beat.last() + (beat.healthy() ? "" : ", but it is damaged")));
-            if (!beat.healthy()) {
+                    voter,
+                    "its log ends at entry " + heartbeat.last() + (heartbeat.healthy() ? "" : ", but it is damaged")));
+            if (!heartbeat.healthy()) {
                 missing.add(voter.node().value());
                 continue;
             }
-            int comparison = beat.last().compareTo(longest);
+            int comparison = heartbeat.last().compareTo(longest);
             if (comparison > 0 || comparison == 0 && better == null && !local.isHealthy()) {
-                longest = beat.last();
+                longest = heartbeat.last();
                 better = voter.node();
             }
         }

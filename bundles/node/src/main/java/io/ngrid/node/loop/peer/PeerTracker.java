@@ -44,9 +44,9 @@ public final class PeerTracker {
         }
     }
 
-    public void onHeartbeat(Member from, Heartbeat beat, long now) {
+    public void onHeartbeat(Member from, Heartbeat heartbeat, long now) {
         if (from.equals(members.get(from.node()))) {
-            lastHeartbeats.put(from.node(), beat);
+            lastHeartbeats.put(from.node(), heartbeat);
             heartbeatNanos.put(from.node(), now);
         }
     }
@@ -60,9 +60,9 @@ public final class PeerTracker {
     public Map<Member, DiskHealth> disks(long now, long timeoutNanos) {
         Map<Member, DiskHealth> disks = new HashMap<>();
         heartbeatNanos.forEach((node, receivedNanos) -> {
-            Heartbeat beat = lastHeartbeats.get(node);
-            if (beat != null && now - receivedNanos < timeoutNanos) {
-                disks.put(members.get(node), disk(beat));
+            Heartbeat heartbeat = lastHeartbeats.get(node);
+            if (heartbeat != null && now - receivedNanos < timeoutNanos) {
+                disks.put(members.get(node), disk(heartbeat));
             }
         });
         return disks;
@@ -148,16 +148,16 @@ public final class PeerTracker {
         return configuration.removed().contains(member) ? MemberRole.REMOVED : MemberRole.LEARNER;
     }
 
-    private static DiskHealth disk(@Nullable Heartbeat beat) {
-        if (beat == null) {
+    private static DiskHealth disk(@Nullable Heartbeat heartbeat) {
+        if (heartbeat == null) {
             return DiskHealth.UNKNOWN;
         }
-        if (!beat.healthy()) {
+        if (!heartbeat.healthy()) {
             return DiskHealth.DAMAGED;
         }
-        if (!beat.full()) {
+        if (!heartbeat.full()) {
             return DiskHealth.FINE;
         }
-        return beat.reportsImpairedDisk() ? DiskHealth.FULL_OR_SLOW : DiskHealth.UNKNOWN;
+        return heartbeat.reportsImpairedDisk() ? DiskHealth.FULL_OR_SLOW : DiskHealth.UNKNOWN;
     }
 }

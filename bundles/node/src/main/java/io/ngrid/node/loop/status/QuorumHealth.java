@@ -79,10 +79,10 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     private String consequence() {
         for (VoterSet voters : configuration.voterSets()) {
             Quorums quorums = voters.quorums();
-            int heard = available(voters);
-            if (heard < quorums.replication()) {
-                return "writes need " + quorums.replication() + " of " + quorums.voters() + " voters, " + heard
-                        + (heard == 1 ? " is" : " are") + " available";
+            int available = available(voters);
+            if (available < quorums.replication()) {
+                return "writes need " + quorums.replication() + " of " + quorums.voters() + " voters, " + available
+                        + (available == 1 ? " is" : " are") + " available";
             }
         }
         return faultTolerance() > 0 ? faultTolerance() + " more may fail" : "no other voter may fail";

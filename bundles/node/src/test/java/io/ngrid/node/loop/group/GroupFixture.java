@@ -116,13 +116,13 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
 
     /** Sends a heartbeat from a voter that has lost its leader too. */
     void lostLeader(Member voter, long epoch, LogPosition last, boolean forfeits) {
-        List<NodeId> hears = List.of(one, self, three).stream()
+        List<NodeId> reachable = List.of(one, self, three).stream()
                 .filter(other -> !other.equals(voter))
                 .map(Member::node)
                 .toList();
-        Heartbeat beat = new Heartbeat(
-                epoch, null, last, 1, 0, hears, true, forfeits, true, false, now, 0, 0, false, StateHash.NONE);
-        group.received(voter, beat, now);
+        Heartbeat heartbeat = new Heartbeat(
+                epoch, null, last, 1, 0, reachable, true, forfeits, true, false, now, 0, 0, false, StateHash.NONE);
+        group.received(voter, heartbeat, now);
     }
 
     /** Gets this node elected. */
@@ -174,8 +174,8 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
     @Override
     public void send(NodeId to, Message message) {
         sent.add(message);
-        if (message instanceof Heartbeat beat && !beat.last().equals(log.last())) {
-            staleHeartbeats.add(beat);
+        if (message instanceof Heartbeat heartbeat && !heartbeat.last().equals(log.last())) {
+            staleHeartbeats.add(heartbeat);
         }
     }
 
