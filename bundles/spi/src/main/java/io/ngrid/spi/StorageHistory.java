@@ -37,17 +37,17 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
      * Returns this history with one more vote.
      *
      * @param epoch the epoch of the vote
-     * @param mark a random number
+     * @param nonce a random number
      * @param onDisk the index of the last entry currently on disk
      * @return the new history
      */
-    public StorageHistory with(long epoch, long mark, long onDisk) {
+    public StorageHistory with(long epoch, long nonce, long onDisk) {
         List<VoteRecord> next = new ArrayList<>(votes.subList(Math.max(0, votes.size() + 1 - MAX_VOTES), votes.size()));
         if (!next.isEmpty()) {
             VoteRecord last = next.remove(next.size() - 1);
             next.add(new VoteRecord(last.epoch(), last.nonce(), onDisk));
         }
-        next.add(new VoteRecord(epoch, mark, 0));
+        next.add(new VoteRecord(epoch, nonce, 0));
         return new StorageHistory(next, onDisk, 0);
     }
 

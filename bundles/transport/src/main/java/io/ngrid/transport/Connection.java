@@ -217,15 +217,15 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     /** Rejects an unauthenticated peer, revealing nothing but the reason. */
-    private void refuseUnauthenticated(Refusal.Kind kind, String sentence) {
-        write(new Refused(kind, ANONYMOUS, null, List.of(), sentence));
+    private void refuseUnauthenticated(Refusal.Kind kind, String reason) {
+        write(new Refused(kind, ANONYMOUS, null, List.of(), reason));
         stage = Stage.CLOSED;
         authenticationFailed(true);
-        reportRefusal(sentence);
+        reportRefusal(reason);
     }
 
-    private void reportRefusal(String sentence) {
-        mesh.refused(source() + " here", new Refusal(Refusal.Kind.TLS, address(), null, null, List.of(), sentence));
+    private void reportRefusal(String reason) {
+        mesh.refused(source() + " here", new Refusal(Refusal.Kind.TLS, address(), null, null, List.of(), reason));
     }
 
     private void authenticationFailed(boolean isRefused) {

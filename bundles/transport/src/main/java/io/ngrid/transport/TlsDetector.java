@@ -111,8 +111,8 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private static void fail(ChannelHandlerContext context, @Nullable String sentence, boolean isPlain) {
-        context.fireUserEventTriggered(new Failure(sentence, isPlain));
+    private static void fail(ChannelHandlerContext context, @Nullable String reason, boolean isPlain) {
+        context.fireUserEventTriggered(new Failure(reason, isPlain));
     }
 
     @Override

@@ -112,13 +112,13 @@ final class Campaign {
         return stillFollows ? transferCandidacy : null;
     }
 
-    private void startRound(boolean preVote, boolean handOver) {
+    private void startRound(boolean preVote, boolean transfer) {
         long epoch = state.ballot.epoch() + (preVote ? 1 : 0);
-        long timeout = preVote ? state.timeoutNanos / (handOver ? 2 : 1) : policy.withJitter(state.voteTimeoutNanos());
-        Candidacy next = new Candidacy(preVote, handOver, epoch, ++attempts, state.now(), timeout, state.self);
+        long timeout = preVote ? state.timeoutNanos / (transfer ? 2 : 1) : policy.withJitter(state.voteTimeoutNanos());
+        Candidacy next = new Candidacy(preVote, transfer, epoch, ++attempts, state.now(), timeout, state.self);
         requestEvent = state.event();
         liveAtRequest = liveMembers();
-        if (preVote && handOver) {
+        if (preVote && transfer) {
             transferCandidacy = next;
         } else {
             latest = next;
@@ -227,12 +227,12 @@ final class Campaign {
         }
     }
 
-    void onFetchResponse(Member from, LogEntries answer) {
-        fetcher.onResponse(from, answer);
+    void onFetchResponse(Member from, LogEntries response) {
+        fetcher.onResponse(from, response);
     }
 
-    void fetchEnded(long number, boolean taken) {
-        fetcher.ended(number, taken);
+    void fetchEnded(long number, boolean appended) {
+        fetcher.ended(number, appended);
     }
 
     void disconnected(Member peer) {

@@ -74,8 +74,8 @@ public final class ElectionCore implements Election {
             heartbeats.stateHashed(hashed.hash());
             return false;
         }
-        if (event instanceof ElectionEvent.LeaderSeen heard) {
-            return leaderSeen(heard.from().node(), heard.epoch());
+        if (event instanceof ElectionEvent.LeaderSeen leader) {
+            return leaderSeen(leader.from().node(), leader.epoch());
         }
         if (event instanceof ElectionEvent.EpochSeen seen) {
             return epochSeen(seen.epoch());
