@@ -39,7 +39,7 @@ public final class AtomicSteps {
         Payloads.checkStep(split.action());
         // if the level is unknown, the write itself reports why there is no cluster
         if (client.level() != GridClient.UNKNOWN) {
-            Failures.requireLevel(client, client.level(), "steps of several parts");
+            Failures.requireLevel(client, client.level(), "atomic steps");
         }
         Action action = id == null
                 ? split.action()
@@ -80,7 +80,7 @@ public final class AtomicSteps {
             } else if (part instanceof AtomicPart.Remove remove) {
                 return new MapAction.Remove(remove.map(), remove.key(), null);
             }
-            throw new IllegalStateException("no step for " + part);
+            throw new IllegalStateException("unknown part: " + part);
         }
 
         CompositeAction.Atomically action() {

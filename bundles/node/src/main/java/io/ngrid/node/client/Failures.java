@@ -52,14 +52,14 @@ public final class Failures {
     }
 
     /** Returns the result as the type that the operation produces, or throws if the operation failed. */
-    public static <T extends Result> T expect(Class<T> type, GridClient.WriteResult done) {
-        if (done.result() instanceof Result.Failed failed) {
+    public static <T extends Result> T expect(Class<T> type, GridClient.WriteResult response) {
+        if (response.result() instanceof Result.Failed failed) {
             throw exception(failed.reason(), failed.message());
         }
-        if (!type.isInstance(done.result())) {
-            throw new IllegalStateException("expected " + type.getSimpleName() + ", got " + done.result());
+        if (!type.isInstance(response.result())) {
+            throw new IllegalStateException("expected " + type.getSimpleName() + ", got " + response.result());
         }
-        return type.cast(done.result());
+        return type.cast(response.result());
     }
 
     /** Returns the answer as the type that the query produces, or throws if the query failed. */

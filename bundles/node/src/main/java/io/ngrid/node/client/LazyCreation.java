@@ -164,27 +164,27 @@ final class LazyCreation {
                     .whenComplete((read, error) -> write(
                             requested,
                             withoutUnsupportedSettings(requested),
-                            done -> onSettingsConflict(requested, done)));
+                            response -> onSettingsConflict(requested, response)));
         } else {
-            write(requested, requested, done -> onSettingsConflict(requested, done));
+            write(requested, requested, response -> onSettingsConflict(requested, response));
         }
     }
 
     /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
     private void write(Action requested, Action proposal, Consumer<GridClient.WriteResult> onConflict) {
-        client.write(proposal, timeoutNanos).whenComplete((done, error) -> {
+        client.write(proposal, timeoutNanos).whenComplete((response, error) -> {
             if (error == null
-                    && done.result() instanceof Result.Failed failed
+                    && response.result() instanceof Result.Failed failed
                     && failed.reason() == Result.Reason.OTHER_SETTINGS) {
                 withClasses(current -> {
                     if (current.equals(requested)) {
-                        onConflict.accept(done);
+                        onConflict.accept(response);
                     } else {
                         propose(current);
                     }
                 });
             } else {
-                onResult(done, error);
+                onResult(response, error);
             }
         });
     }
@@ -204,12 +204,12 @@ final class LazyCreation {
         return new CatalogAction.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
 
-    private void onSettingsConflict(Action requested, GridClient.WriteResult done) {
+    private void onSettingsConflict(Action requested, GridClient.WriteResult response) {
         if (requested instanceof CatalogAction.CreateQueue queue) {
             client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
-                    .whenComplete((existing, unknown) -> adopt(queue.settings(), done, existing));
+                    .whenComplete((existing, unknown) -> adopt(queue.settings(), response, existing));
         } else {
-            onResult(done, null);
+            onResult(response, null);
         }
     }
 
@@ -246,18 +246,18 @@ final class LazyCreation {
         write(
                 new CatalogAction.CreateQueue(requested),
                 new CatalogAction.CreateQueue(adopted),
-                done -> onResult(done, null));
+                response -> onResult(response, null));
     }
 
-    private void onResult(GridClient.@Nullable WriteResult done, @Nullable Throwable error) {
-        if (error != null || done == null) {
+    private void onResult(GridClient.@Nullable WriteResult response, @Nullable Throwable error) {
+        if (error != null || response == null) {
             fail(() -> Failures.notCreated(error));
-        } else if (done.result() instanceof Result.Failed failed) {
+        } else if (response.result() instanceof Result.Failed failed) {
             fail(() -> failed.reason() == Result.Reason.OTHER_SETTINGS
                     ? new ConfigurationException(failed.message())
                     : Failures.exception(failed.reason(), failed.message()));
         } else {
-            reportedKeyLevel = done.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
+            reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
             sendQueued();
         }
     }

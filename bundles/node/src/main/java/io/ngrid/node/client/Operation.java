@@ -124,8 +124,9 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     }
 
     private static long sizeOf(Object answer) {
-        if (answer instanceof GridClient.WriteResult done) {
-            return sizeOf(done.bodies(), done.result() instanceof Result.Previous previous ? previous.value() : null);
+        if (answer instanceof GridClient.WriteResult response) {
+            return sizeOf(
+                    response.bodies(), response.result() instanceof Result.Previous previous ? previous.value() : null);
         }
         GridClient.ReadResult read = (GridClient.ReadResult) answer;
         return sizeOf(read.bodies(), read.answer() instanceof Answer.Value found ? found.value() : null);
@@ -179,8 +180,8 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     }
 
     private static boolean isUnknownName(Object answer) {
-        return (answer instanceof GridClient.WriteResult done
-                        && done.result() instanceof Result.Failed failed
+        return (answer instanceof GridClient.WriteResult response
+                        && response.result() instanceof Result.Failed failed
                         && failed.reason() == Result.Reason.UNKNOWN_NAME)
                 || (answer instanceof GridClient.ReadResult read
                         && read.answer() instanceof Answer.Failed failedRead

@@ -182,7 +182,7 @@ class ClassListsTest {
     }
 
     @Test
-    void anOpenHandleRecordsItsListInARecreatedQueue() {
+    void openHandleRecordsItsListInARecreatedQueue() {
         grid.raiseLevel();
         ClusterQueue<Object> queue = queue(RIGHT);
         queue.offer(DEBIT);
@@ -211,7 +211,7 @@ class ClassListsTest {
     }
 
     @Test
-    void aNewClassMayTakeTheNameOfARenamedOneIfTheCodecDeclaresIt() {
+    void newClassMayTakeTheNameOfARenamedOneIfTheCodecDeclaresIt() {
         queue(kryo(Debit.class)).offer(DEBIT);
         Codec<Object> codec = kryo(Charge.class, Debit.class);
         assertRejected(queue(codec)::peek);
@@ -240,7 +240,7 @@ class ClassListsTest {
     }
 
     @Test
-    void aNestedClassMayBeSpelledWithADot() {
+    void nestedClassMayBeSpelledWithADot() {
         grid.raiseLevel();
         QueueSettings dotted = QUEUE.withClasses(List.of(Debit.class.getCanonicalName()));
         queue(kryo(Debit.class, Credit[].class)).offer(DEBIT);
@@ -252,7 +252,7 @@ class ClassListsTest {
     }
 
     @Test
-    void aQueueWithDataAndNoListWarnsUntilOneIsSet() {
+    void queueWithDataAndNoListWarnsUntilOneIsSet() {
         grid.raiseLevel();
         queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT));
         assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
@@ -275,7 +275,7 @@ class ClassListsTest {
     }
 
     @Test
-    void aMapWithDataAndNoListWarnsUntilOneIsSet() {
+    void mapWithDataAndNoListWarnsUntilOneIsSet() {
         grid.raiseLevel();
         map(Codecs.bytes(), Codecs.bytes()).put(RIGHT.forKeys().encode(DEBIT), RIGHT.encode(DEBIT));
         ClusterMap<Object, Object> wrong = map(RIGHT, SWAPPED);
@@ -315,7 +315,7 @@ class ClassListsTest {
     }
 
     @Test
-    void aLaggingNodeWaitsForTheListUntilTheTimeout() {
+    void laggingNodeWaitsForTheListUntilTheTimeout() {
         queue(RIGHT).offer(DEBIT);
         grid.fakeLocalQueue(QueueSettings.of("other", "string"));
         assertThatThrownBy(new ClusterQueue<>(QUEUE, SWAPPED, grid.client, 50_000_000)::poll)

@@ -77,7 +77,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void aKeyIsPutOnceInABatch() {
+    void keyIsPutOnceInABatch() {
         send(put("k"));
         send(put("l"));
         send(put("k"));

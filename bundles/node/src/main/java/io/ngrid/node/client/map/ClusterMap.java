@@ -519,8 +519,8 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return value == null ? null : payloads.decodeValue(value);
     }
 
-    private @Nullable V previousValue(GridClient.WriteResult done) {
-        return payloads.decodePrevious(Failures.expect(Result.Previous.class, done));
+    private @Nullable V previousValue(GridClient.WriteResult response) {
+        return payloads.decodePrevious(Failures.expect(Result.Previous.class, response));
     }
 
     private Query.Get getQuery(Object key) {

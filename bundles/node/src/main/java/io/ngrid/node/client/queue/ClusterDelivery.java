@@ -129,8 +129,8 @@ final class ClusterDelivery<E> implements Delivery<E> {
     }
 
     private CompletableFuture<Void> settleAsync(DeliveryAction.Settling action, boolean mustBeValid) {
-        return ClusterCalls.writeAsync(client, action, timeoutNanos, done -> {
-            boolean valid = wasValid(done);
+        return ClusterCalls.writeAsync(client, action, timeoutNanos, response -> {
+            boolean valid = wasValid(response);
             if (mustBeValid) {
                 requireValid(valid);
             }
@@ -138,10 +138,10 @@ final class ClusterDelivery<E> implements Delivery<E> {
         });
     }
 
-    private static boolean wasValid(GridClient.WriteResult done) {
+    private static boolean wasValid(GridClient.WriteResult response) {
         boolean deleted =
-                done.result() instanceof Result.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME;
-        return !deleted && Failures.expect(Result.Flag.class, done).value();
+                response.result() instanceof Result.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME;
+        return !deleted && Failures.expect(Result.Flag.class, response).value();
     }
 
     private void requireValid(boolean valid) {

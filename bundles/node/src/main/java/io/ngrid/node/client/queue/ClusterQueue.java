@@ -165,7 +165,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         List<byte[]> bodies = encodeAll(elements, level);
         if (bodies.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no elements for " + id + ": an operation with an ID offers at least one");
+                    "no elements for " + id + ": an operation with an ID must offer at least one element");
         }
         return isAccepted(calls.write(
                 new CompositeAction.Idempotent(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
@@ -221,8 +221,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return Payloads.encodeAll(codec, elements, level, "an element");
     }
 
-    private static boolean isAccepted(GridClient.WriteResult done) {
-        return Failures.expect(Result.Flag.class, done).value();
+    private static boolean isAccepted(GridClient.WriteResult response) {
+        return Failures.expect(Result.Flag.class, response).value();
     }
 
     // ---- polls and receives
@@ -363,22 +363,24 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         long remaining = nanos;
         while (true) {
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
-            GridClient.WriteResult done = calls.pollWaiting(poll, Math.min(remaining, calls.timeoutNanos()));
+            GridClient.WriteResult response = calls.pollWaiting(poll, Math.min(remaining, calls.timeoutNanos()));
             remaining = end - System.nanoTime();
             if (remaining <= 0
-                    || !Failures.expect(Result.Polled.class, done).sequences().isEmpty()) {
-                return done;
+                    || !Failures.expect(Result.Polled.class, response)
+                            .sequences()
+                            .isEmpty()) {
+                return response;
             }
         }
     }
 
-    private @Nullable E first(GridClient.WriteResult done) {
-        List<E> elements = decoded(done);
+    private @Nullable E first(GridClient.WriteResult response) {
+        List<E> elements = decoded(response);
         return elements.isEmpty() ? null : elements.get(0);
     }
 
-    private List<E> decoded(GridClient.WriteResult done) {
-        Batch<E> batch = batch(done);
+    private List<E> decoded(GridClient.WriteResult response) {
+        Batch<E> batch = batch(response);
         if (!batch.undecodable().isEmpty()) {
             throw deadLetters.store(batch.undecodable(), batch.elements()).join();
         }
@@ -388,11 +390,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     /** Elements that were polled together. One that cannot be decoded must not lose the others. */
     private record Batch<E>(List<E> elements, List<DeadLetters.Letter> undecodable) {}
 
-    private Batch<E> batch(GridClient.WriteResult done) {
-        List<Long> sequences = Failures.expect(Result.Polled.class, done).sequences();
+    private Batch<E> batch(GridClient.WriteResult response) {
+        List<Long> sequences = Failures.expect(Result.Polled.class, response).sequences();
         Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>());
         for (int i = 0; i < sequences.size(); i++) {
-            byte[] body = done.bodies().get(i);
+            byte[] body = response.bodies().get(i);
             try {
                 batch.elements().add(decode(body, sequences.get(i), "taken"));
             } catch (CodecException e) {

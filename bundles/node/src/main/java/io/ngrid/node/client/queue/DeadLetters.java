@@ -59,7 +59,7 @@ final class DeadLetters {
                 ? calls.writeInternal(
                         new DeliveryAction.AddDeadLetters(
                                 queue, bodies, DeliveryAction.truncateReason(reason(letters))),
-                        done -> Failures.expect(Result.Flag.class, done).value())
+                        response -> Failures.expect(Result.Flag.class, response).value())
                 : legacy.offer(bodies);
         stored.whenComplete((kept, error) -> result.complete(
                 Boolean.TRUE.equals(kept) ? kept(letters, decoded, where) : lost(letters, decoded, where, error)));
@@ -140,8 +140,8 @@ final class DeadLetters {
         long moved = 0;
         while (moved < max) {
             int wanted = (int) Math.min(PAGE, max - moved);
-            GridClient.WriteResult done = calls.write(new DeliveryAction.Redrive(queue, wanted));
-            long count = Failures.expect(Result.Count.class, done).value();
+            GridClient.WriteResult response = calls.write(new DeliveryAction.Redrive(queue, wanted));
+            long count = Failures.expect(Result.Count.class, response).value();
             moved += count;
             if (count < wanted) {
                 break;
@@ -158,7 +158,7 @@ final class DeadLetters {
 
     /** Lists the metadata of dead letters, starting at a sequence. */
     List<DeadLetter> list(long sequence, int max) {
-        Failures.requireLevel(client, calls.level(new Query.QueueSize(queue)), "lists of dead letters");
+        Failures.requireLevel(client, calls.level(new Query.QueueSize(queue)), "dead-letter listings");
         String name = name();
         if (name.isEmpty()) { // this is itself a dead-letter queue
             name = queue;

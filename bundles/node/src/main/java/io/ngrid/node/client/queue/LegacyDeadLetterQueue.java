@@ -46,7 +46,7 @@ final class LegacyDeadLetterQueue {
     CompletableFuture<Boolean> offer(List<byte[]> bodies) {
         return calls.writeInternal(
                 new QueueAction.Offer(name, bodies),
-                done -> Failures.expect(Result.Flag.class, done).value());
+                response -> Failures.expect(Result.Flag.class, response).value());
     }
 
     /** Moves elements back to the tail of the source queue. Each move is atomic. */

@@ -66,10 +66,10 @@ final class QueueReceiver<E> {
             }
             DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.batchSize(max), leaseNanos);
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
-            GridClient.WriteResult done = calls.receiveWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
-            List<Delivery<E>> received = received(done);
+            GridClient.WriteResult response = calls.receiveWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
+            List<Delivery<E>> received = received(response);
             remaining = deadline - System.nanoTime();
-            if (!received.isEmpty() || remaining <= 0 && done.bodies().isEmpty()) {
+            if (!received.isEmpty() || remaining <= 0 && response.bodies().isEmpty()) {
                 return received;
             }
         }
@@ -120,8 +120,8 @@ final class QueueReceiver<E> {
         return false;
     }
 
-    private List<Delivery<E>> received(GridClient.WriteResult done) throws InterruptedException {
-        Result.Received received = Failures.expect(Result.Received.class, done);
+    private List<Delivery<E>> received(GridClient.WriteResult response) throws InterruptedException {
+        Result.Received received = Failures.expect(Result.Received.class, response);
         lastReceived = received.sequences().isEmpty() ? null : received;
         List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
         for (int i = 0; i < received.sequences().size(); i++) {
@@ -129,7 +129,7 @@ final class QueueReceiver<E> {
             DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
             try {
-                E element = decoder.decode(done.bodies().get(i), sequence, "received");
+                E element = decoder.decode(response.bodies().get(i), sequence, "received");
                 readable.add(new ClusterDelivery<>(client, calls.timeoutNanos(), id, attempt, element));
                 guard.onDecoded();
             } catch (CodecException e) {
@@ -177,7 +177,7 @@ final class QueueReceiver<E> {
 
     /** Fire and forget: if the write fails, the element is redelivered when its lease expires. */
     private void settle(DeliveryAction.Settling action) {
-        var unused = ClusterCalls.writeInternal(client, action, calls.timeoutNanos(), done -> done);
+        var unused = ClusterCalls.writeInternal(client, action, calls.timeoutNanos(), response -> response);
     }
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */

@@ -74,8 +74,8 @@ public final class EventLoopClient implements GridClient {
         }
 
         @Override
-        public void onUnclaimed(QueueAction.Poll poll, WriteResult done) {
-            UnclaimedElements.store(EventLoopClient.this, inbox.state(), poll, done);
+        public void onUnclaimed(QueueAction.Poll poll, WriteResult response) {
+            UnclaimedElements.store(EventLoopClient.this, inbox.state(), poll, response);
         }
 
         @Override

@@ -28,7 +28,7 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
          * Called when a poll has removed elements that its caller no longer waits for. Any thread except the event
          * loop.
          */
-        default void onUnclaimed(QueueAction.Poll poll, GridClient.WriteResult done) {}
+        default void onUnclaimed(QueueAction.Poll poll, GridClient.WriteResult response) {}
 
         /** An owner that ignores all notifications. */
         static Owner noOp(long thread) {

@@ -108,9 +108,9 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
     }
 
     /** Passes polled elements that have no caller to the owner. */
-    void unclaimed(GridClient.WriteResult done) {
-        if (action instanceof QueueAction.Poll poll && !done.bodies().isEmpty()) {
-            owner.onUnclaimed(poll, done);
+    void unclaimed(GridClient.WriteResult response) {
+        if (action instanceof QueueAction.Poll poll && !response.bodies().isEmpty()) {
+            owner.onUnclaimed(poll, response);
         }
     }
 }

@@ -33,11 +33,12 @@ final class UnclaimedElements {
 
     /** Starts the writes and logs their outcome; {@code state} is the one that this node applied last. */
     static void store(
-            GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.WriteResult done) {
+            GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.WriteResult response) {
         QueueState polled =
                 state == null ? null : state.queues().get(poll.queue()).getOrNull();
         if (polled != null
-                && polled.created() > Failures.expect(Result.Polled.class, done).queue()) {
+                && polled.created()
+                        > Failures.expect(Result.Polled.class, response).queue()) {
             return; // their queue was deleted; the new one of that name may have another codec
         }
         // A dead-letter queue accepts elements only through the queue that it belongs to.
@@ -47,7 +48,7 @@ final class UnclaimedElements {
         if (legacy != null) { // if this fails, so do the offers
             var unused = client.write(new CatalogAction.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
         }
-        for (List<byte[]> bodies : Payloads.chunks(done.bodies(), Payloads::size)) {
+        for (List<byte[]> bodies : Payloads.chunks(response.bodies(), Payloads::size)) {
             Action store = legacy == null
                     ? new DeliveryAction.AddDeadLetters(queue, bodies, REASON)
                     : new QueueAction.Offer(legacy, bodies);

@@ -119,7 +119,7 @@ class MapContractsTest {
     }
 
     @Test
-    void anEntryThatWasChangedCanBeRemoved() {
+    void entryThatWasChangedCanBeRemoved() {
         map.put("a", "1");
         Iterator<Map.Entry<String, String>> entries = map.entrySet().iterator();
         Map.Entry<String, String> entry = entries.next();

@@ -139,7 +139,7 @@ class MapListenerTest {
     }
 
     @Test
-    void anIndexAheadOfTheClusterResets() throws InterruptedException {
+    void indexAheadOfTheClusterResets() throws InterruptedException {
         grid.raiseLevel();
         map.put("a", "1");
         MapSubscription subscription = map.addListener(listener, 1_000);
@@ -149,7 +149,7 @@ class MapListenerTest {
     }
 
     @Test
-    void anIndexAheadOfALaggingNodeDoesNotReset() throws InterruptedException {
+    void indexAheadOfALaggingNodeDoesNotReset() throws InterruptedException {
         grid.raiseLevel();
         map.put("a", "1");
         GridState old = grid.state();
@@ -174,7 +174,7 @@ class MapListenerTest {
     }
 
     @Test
-    void aPositionResumesOnlyInItsOwnCluster() throws InterruptedException {
+    void positionResumesOnlyInItsOwnCluster() throws InterruptedException {
         grid.raiseLevel();
         map.put("a", "1");
         MapPosition stored;
@@ -209,7 +209,7 @@ class MapListenerTest {
     }
 
     @Test
-    void aMissedDeletionIsDelivered() throws InterruptedException {
+    void missedDeletionIsDelivered() throws InterruptedException {
         grid.raiseLevel();
         map.put("a", "1");
         long index = grid.state().appliedIndex();
@@ -223,7 +223,7 @@ class MapListenerTest {
     }
 
     @Test
-    void theByteLimitCoversAllMapsAndCountsSharedChangesOnce() throws InterruptedException {
+    void byteLimitCoversAllMapsAndCountsSharedChangesOnce() throws InterruptedException {
         byte[] mebibyte = new byte[1 << 20];
         List<MapWatch.Subscription> subscriptions = new ArrayList<>();
         for (String name : List.of("small", "small", "small", "large")) {

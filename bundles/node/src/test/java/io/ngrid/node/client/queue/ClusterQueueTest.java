@@ -380,7 +380,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void anUndecodableElementIsReportedByQueueAndSequence() {
+    void undecodableElementIsReportedByQueueAndSequence() {
         ClusterQueue<String> reader = reader(() -> {
             throw new IllegalArgumentException("invalid element");
         });

@@ -99,7 +99,7 @@ class InterruptionTest {
     }
 
     @Test
-    void H44_aCallThatIsKnownNotExecutedIsInterrupted() {
+    void H44_callThatIsKnownNotExecutedIsInterrupted() {
         queue.offer("a");
         grid.rejectWrites(true);
         Caller rejected = new Caller(() -> {
@@ -120,7 +120,7 @@ class InterruptionTest {
     }
 
     @Test
-    void H44_aCallBeforeTheQueueIsCreatedIsInterrupted() {
+    void H44_callBeforeTheQueueIsCreatedIsInterrupted() {
         grid.silence(true);
         Caller caller = new Caller(queue::take);
         await().until(() -> grid.pending() == 1); // the creation

@@ -42,7 +42,7 @@ class ClientProxyRandomTest {
     }
 
     @Example
-    void aTimedOutPollIsRecoveredAfterALongBacklog() {
+    void timedOutPollIsRecoveredAfterALongBacklog() {
         new Run(-8246497761795818898L).play();
     }
 
@@ -60,7 +60,7 @@ class ClientProxyRandomTest {
         private final List<String> issued = new ArrayList<>();
         private final List<UUID> sessions = new ArrayList<>();
         private final int threads;
-        private final Set<String> onUnclaimed = new HashSet<>();
+        private final Set<String> unclaimed = new HashSet<>();
         private boolean expired;
         private boolean recoversAll;
         private boolean connected;
@@ -280,9 +280,9 @@ class ClientProxyRandomTest {
             } else if (isDefinite(write, error)) {
                 assertThat(consumed).as("[S4] not executed: " + error).isEmpty();
             } else if (error instanceof OperationTimeoutException && recoversAll) {
-                assertThat(onUnclaimed).as("[S3] recovered after a timeout").containsAll(consumed);
+                assertThat(unclaimed).as("[S3] recovered after a timeout").containsAll(consumed);
             }
-            assertThat(returned).as("delivered and unclaimed").noneMatch(onUnclaimed::contains);
+            assertThat(returned).as("delivered and unclaimed").noneMatch(unclaimed::contains);
             for (String element : returned) {
                 assertThat(taken.add(element)).as("taken once").isTrue();
             }
@@ -359,7 +359,7 @@ class ClientProxyRandomTest {
         @Override
         public void onUnclaimed(QueueAction.Poll poll, GridClient.WriteResult done) {
             done.bodies()
-                    .forEach(body -> assertThat(onUnclaimed.add(FakeCluster.text(body)))
+                    .forEach(body -> assertThat(unclaimed.add(FakeCluster.text(body)))
                             .as("unclaimed once")
                             .isTrue());
         }

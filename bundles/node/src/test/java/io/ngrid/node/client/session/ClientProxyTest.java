@@ -64,12 +64,12 @@ class ClientProxyTest {
         script.connected();
         PendingWrite sent = script.offer("a");
         script.noLeader("lost");
-        PendingWrite waits = script.offer("b");
+        PendingWrite waiting = script.offer("b");
         PendingRead read = script.size();
         script.proxy.outOfService("node-1 is out of service: its disk failed", 0);
         assertThat(sent).as("it may have been executed").isNotDone();
-        for (PendingCall<?> ended : List.of(waits, read, script.offer("c"))) {
-            assertThat(ProxyScript.errorOf(ended))
+        for (PendingCall<?> failed : List.of(waiting, read, script.offer("c"))) {
+            assertThat(ProxyScript.errorOf(failed))
                     .isInstanceOf(NotExecutedException.class)
                     .hasMessage("not executed: node-1 is out of service: its disk failed");
         }
@@ -175,7 +175,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void H34_aRetryKeepsItsSequenceUntilTheDeadline() {
+    void H34_retryKeepsItsSequenceUntilTheDeadline() {
         script.connected();
         CompletableFuture<?> offer = script.offer("a");
         for (int i = 0; i < 5; i++) {
@@ -306,7 +306,7 @@ class ClientProxyTest {
     @Test
     void H34_reportsNotExecutedOnlyIfEveryAttemptWasRejected() {
         script.connected();
-        CompletableFuture<?> refused = script.offer("a", 1_000);
+        CompletableFuture<?> rejected = script.offer("a", 1_000);
         CompletableFuture<?> unknown = script.offer("b", 1_000);
         script.noLeader("n3 is gone");
         script.leader("n2");
@@ -316,7 +316,7 @@ class ClientProxyTest {
         script.reject(2, RejectReason.NO_QUORUM);
         script.noLeader("n2 is gone, too");
         script.advanceMillis(999);
-        assertThat(errorOf(refused)).isInstanceOf(NoQuorumException.class).hasMessageContaining("n2 is gone, too");
+        assertThat(errorOf(rejected)).isInstanceOf(NoQuorumException.class).hasMessageContaining("n2 is gone, too");
         assertThat(unknown).isNotDone();
         script.advanceMillis(1);
         assertThat(errorOf(unknown)).isInstanceOf(OperationTimeoutException.class);
@@ -489,7 +489,7 @@ class ClientProxyTest {
     // ---- reads [L1]
 
     @Test
-    void aReadSeesTheWritesIssuedBeforeIt() {
+    void readSeesTheWritesIssuedBeforeIt() {
         script.connected();
         script.offer("a");
         script.offer("b");
@@ -502,7 +502,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aReadWaitsForTheSequencesOfWritesBeforeIt() {
+    void readWaitsForTheSequencesOfWritesBeforeIt() {
         script.connected();
         for (int i = 1; i <= 1_025; i++) {
             script.offer("" + i);
@@ -550,10 +550,10 @@ class ClientProxyTest {
     @Test
     void timedOutReadReportsLastRejection() {
         script.connected();
-        CompletableFuture<?> refused = script.size(1_000);
+        CompletableFuture<?> rejected = script.size(1_000);
         script.respond(new Response.NotAnswered(1, RejectReason.OVERLOADED, "too much"));
         script.advanceMillis(1_000);
-        assertThat(errorOf(refused)).isInstanceOf(OverloadedException.class).hasMessageContaining("too much");
+        assertThat(errorOf(rejected)).isInstanceOf(OverloadedException.class).hasMessageContaining("too much");
     }
 
     @Test
@@ -571,23 +571,23 @@ class ClientProxyTest {
     void retireFailsCallsWithoutSequenceAndAwaitsTheRest() {
         script.connected();
         CompletableFuture<?> sent = script.offer("a");
-        CompletableFuture<?> refused = script.offer("b");
-        CompletableFuture<?> waits = script.pollWaiting(60_000);
+        CompletableFuture<?> rejected = script.offer("b");
+        CompletableFuture<?> waiting = script.pollWaiting(60_000);
         script.empty(3);
-        CompletableFuture<?> asked = script.pollWaiting(60_000);
+        CompletableFuture<?> inFlight = script.pollWaiting(60_000);
         CompletableFuture<?> read = script.size();
         script.reject(2, RejectReason.OVERLOADED);
         assertThat(script.sent()).hasSize(6);
 
         script.retire();
-        assertThat(errorOf(waits)).isInstanceOf(NodeClosedException.class);
+        assertThat(errorOf(waiting)).isInstanceOf(NodeClosedException.class);
         assertThat(errorOf(read)).isInstanceOf(NodeClosedException.class);
         assertThat(errorOf(script.offer("c"))).isInstanceOf(NodeClosedException.class);
 
         script.executed(1);
         assertThat(sent).isCompleted();
         script.empty(4);
-        assertThat(errorOf(asked))
+        assertThat(errorOf(inFlight))
                 .as("not executed, so the caller can retry on another node")
                 .isInstanceOf(NodeClosedException.class);
         script.advanceMillis(5_000);
@@ -595,7 +595,7 @@ class ClientProxyTest {
                 .as("resent in order")
                 .containsExactly("interest elements 0", "write 2 floor 2 closed [3, 4] resent offer b");
         script.executed(2);
-        assertThat(refused).isCompleted();
+        assertThat(rejected).isCompleted();
         assertThat(script.proxy.pendingCount()).isZero();
     }
 
@@ -613,7 +613,7 @@ class ClientProxyTest {
     void closeFailsEveryCallWithCorrectOutcome() {
         script.connected();
         CompletableFuture<?> sent = script.offer("a");
-        CompletableFuture<?> refused = script.offer("b");
+        CompletableFuture<?> rejected = script.offer("b");
         script.reject(2, RejectReason.OVERLOADED);
         CompletableFuture<?> unsent = script.offer("c");
         CompletableFuture<?> read = script.size();
@@ -621,7 +621,7 @@ class ClientProxyTest {
         assertThat(errorOf(sent))
                 .isInstanceOf(OutcomeUnknownException.class)
                 .isNotInstanceOf(OperationTimeoutException.class);
-        assertThat(errorOf(refused)).isInstanceOf(NodeClosedException.class);
+        assertThat(errorOf(rejected)).isInstanceOf(NodeClosedException.class);
         assertThat(errorOf(unsent)).isInstanceOf(NodeClosedException.class);
         assertThat(errorOf(read)).isInstanceOf(NodeClosedException.class);
         assertThat(errorOf(script.offer("d"))).isInstanceOf(NodeClosedException.class);
@@ -640,12 +640,12 @@ class ClientProxyTest {
         assertThat(unsent).isCancelled();
         script.connected();
         PendingWrite sent = script.offer("a");
-        PendingWrite refused = script.offer("b");
+        PendingWrite rejected = script.offer("b");
         script.reject(2, RejectReason.OVERLOADED);
         script.withdraw(sent);
-        script.withdraw(refused);
+        script.withdraw(rejected);
         assertThat(sent).isNotDone();
-        assertThat(refused).isCancelled();
+        assertThat(rejected).isCancelled();
         script.reject(1, RejectReason.OVERLOADED);
         assertThat(sent).isCancelled();
         PendingRead read = script.size();

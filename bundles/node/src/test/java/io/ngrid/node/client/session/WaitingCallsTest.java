@@ -34,7 +34,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void anOfferToAFullQueueWaitsForRoom() {
+    void offerToAFullQueueWaitsForRoom() {
         CompletableFuture<GridClient.WriteResult> offer = script.offerWaiting("a", 5_000);
         script.full(1);
         assertThat(script.sent()).containsExactly("write 1 floor 1 offer a", "interest room 1");

@@ -78,7 +78,7 @@ class ActionLimitsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void anActionIsUnreadableBelowItsFeatureLevel(Row row) {
+    void actionIsUnreadableBelowItsFeatureLevel(Row row) {
         byte[] entry = CommandCodec.encode(new Command.Execute(SESSION, 1, 1, List.of(), List.of(), row.action()));
         assertThat(CommandCodec.encode(CommandCodec.decode(entry, row.level()))).isEqualTo(entry);
         assertThatThrownBy(() -> CommandCodec.decode(entry, row.level() - 1))
@@ -99,7 +99,7 @@ class ActionLimitsTest {
     }
 
     @Test
-    void theWriteThatReachedALimitGetsItsResultWhenItIsResent() {
+    void writeThatReachedALimitGetsItsResultWhenItIsResent() {
         Cluster cluster = new Cluster();
         Action large = ActionTable.put('b', 2_000);
         cluster.run(large);
@@ -110,7 +110,7 @@ class ActionLimitsTest {
     }
 
     @Test
-    void theLastElementBelowEachHeldLimitIsAccepted() {
+    void lastElementBelowEachHeldLimitIsAccepted() {
         assertThat(new Cluster()
                         .holding(1_999_999)
                         .rejects(new QueueAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
@@ -174,7 +174,7 @@ class ActionLimitsTest {
         /** Sets only the counter, because two million real elements for each cell of the table would take minutes. */
         Cluster holding(long held) {
             GridState real = script.state();
-            ExpiryIndex agenda = new ExpiryIndex(real.expiry().deadlines(), 0, 0, held);
+            ExpiryIndex expiries = new ExpiryIndex(real.expiry().deadlines(), 0, 0, held);
             script.requests.applied(
                     new GridState(
                             real.appliedIndex(),
@@ -188,7 +188,7 @@ class ActionLimitsTest {
                             real.ended(),
                             real.tombstones(),
                             real.used(),
-                            agenda,
+                            expiries,
                             real.producers(),
                             real.hash()),
                     List.of(),

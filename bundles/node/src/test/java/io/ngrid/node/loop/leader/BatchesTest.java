@@ -64,7 +64,7 @@ class BatchesTest {
 
     /** [L1] Proposing it would cost an entry, and idle consumers poll constantly. */
     @Test
-    void aPollOfAnEmptyQueueIsStillARead() {
+    void pollOfAnEmptyQueueIsStillARead() {
         leader.writeBatch(1, poll(), offer("a"));
         assertThat(leader.proposed()).isEmpty();
         leader.confirm();

@@ -83,7 +83,7 @@ class LeaderRequestsTest {
 
     /** An expired deadline that no tick clears would make the event loop spin. */
     @Test
-    void aSuspendedLeaderSetsNoTimerForAnswersThatItWithholds() {
+    void suspendedLeaderSetsNoTimerForAnswersThatItWithholds() {
         LeaderScript leader = LeaderScript.ready();
         leader.followerKnownIndex = Long.MAX_VALUE;
         leader.write(1, offer("a"));
@@ -247,7 +247,7 @@ class LeaderRequestsTest {
     }
 
     @Test
-    void aPollOfAnEmptyQueueIsARead() {
+    void pollOfAnEmptyQueueIsARead() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         assertThat(leader.responses()).isEmpty();
@@ -305,7 +305,7 @@ class LeaderRequestsTest {
     }
 
     @Test
-    void aResentPollIsProposedAlthoughItsQueueIsEmpty() {
+    void resentPollIsProposedAlthoughItsQueueIsEmpty() {
         LeaderScript leader = LeaderScript.ready();
         leader.send(new Request.Write(SESSION, 1, 1, List.of(), true, 0, poll()));
         leader.commit();
@@ -390,7 +390,7 @@ class LeaderRequestsTest {
 
     /** [S2] */
     @Test
-    void aPollOfAnUnknownSessionIsNotReadAsEmptyButAnsweredAsExpired() {
+    void pollOfAnUnknownSessionIsNotReadAsEmptyButAnsweredAsExpired() {
         LeaderScript leader = LeaderScript.ready();
         UUID unknown = new UUID(5, 5);
         leader.send(new Request.Write(unknown, 1, 1, List.of(), false, 0, poll()));
@@ -478,7 +478,7 @@ class LeaderRequestsTest {
 
     /** [R2] The session is applied, but not yet on W disks. */
     @Test
-    void anOpenSessionIsAnsweredOnlyWhenWDisksHaveIt() {
+    void openSessionIsAnsweredOnlyWhenWDisksHaveIt() {
         LeaderScript leader = new LeaderScript();
         leader.applyOnly();
         leader.send(new Request.Open(SESSION, 1));
@@ -617,7 +617,7 @@ class LeaderRequestsTest {
 
     /** [S5] Two free slots wake a caller that needs three. Its wait must not write one entry after another. */
     @Test
-    void aWokenOfferThatDoesNotFitIsTriedAgainWhenItMayFit() {
+    void wokenOfferThatDoesNotFitIsTriedAgainWhenItMayFit() {
         LeaderScript script = LeaderScript.ready();
         script.write(1, new QueueAction.Offer("q", Collections.nCopies(98, new byte[1])));
         script.commit();
@@ -727,7 +727,7 @@ class LeaderRequestsTest {
 
     /** [S3] If the poll were answered as settled, the caller would lose an element that the other nodes still have. */
     @Test
-    void aPollWhoseBodyCannotBeReadFailsTheNodeAndIsNotAnswered() {
+    void pollWhoseBodyCannotBeReadFailsTheNodeAndIsNotAnswered() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
