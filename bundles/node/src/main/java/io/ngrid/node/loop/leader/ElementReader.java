@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class ElementReader {
     /** Reads that failed in a shortage [D3]. {@link ResponseSender} bounds their number. Event loop only. */
     private final List<Runnable> deferred = new ArrayList<>();
 
-    private String shortage = "";
+    private @Nullable String shortage;
     private boolean retrying;
     private long retriedNanos;
 
@@ -89,7 +90,12 @@ public final class ElementReader {
 
     /** Why reads are deferred; empty if none is. Event loop only. */
     public String shortage() {
-        return shortage;
+        return deferralReason().orElse("");
+    }
+
+    /** The shortage that makes reads wait, if any. Event loop only. */
+    public Optional<String> deferralReason() {
+        return Optional.ofNullable(shortage);
     }
 
     /** Retries the deferred reads. Needs no timer, because heartbeats wake the event loop. */
@@ -111,13 +117,13 @@ public final class ElementReader {
     private void retried() {
         retrying = false;
         if (deferred.isEmpty()) {
-            shortage = "";
+            shortage = null;
             LOG.info("event=reads_resumed");
         }
     }
 
     private void defer(Runnable read, UnfinishedException cause) {
-        if (shortage.isEmpty()) {
+        if (shortage == null) {
             LOG.warn("event=reads_deferred reason=\"{}\"; retrying", cause.getMessage());
         }
         shortage = String.valueOf(cause.getMessage());
