@@ -132,7 +132,7 @@ class CommandsTest {
                 .isEqualTo("export: FAILED --classpath: no.jar does not exist");
         assertThat(lastLineOfExport(discard, data, "--map", "none"))
                 .isEqualTo("export: FAILED there is no map none in the saved data; available: m");
-        assertThat(lastLineOfExport(discard, home.resolve("none"))).contains("does not exist: name a backup");
+        assertThat(lastLineOfExport(discard, home.resolve("none"))).contains("does not exist: specify a backup");
         assertThat(lastLineOfExport(discard, data, "--checkpoint", "--queue", "q"))
                 .contains("there is no queue q in the saved data");
     }
