@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios detect bugs in the handling of rolled-back data directories [M8]. */
 class RollbackMutantsTest {
-    private static final String DETECTOR = "node/src/main/java/io/ngrid/node/loop/OldCopies.java";
+    private static final String DETECTOR = "node/src/main/java/io/ngrid/node/loop/group/RollbackDetector.java";
 
     @TempDir
     Path directory;
@@ -31,9 +31,9 @@ class RollbackMutantsTest {
                                         "46",
                                         "an older copy is accepted",
                                         DETECTOR,
-                                        "if (isOutdated || present().includes(heard)) {",
-                                        "if (isOutdated || !heard.promises().isEmpty()) {")
-                                .and(DETECTOR, "refused.add(from);", "remember(from, heard);"),
+                                        "if (rolledBack || currentHistory().includes(reported)) {",
+                                        "if (rolledBack || !reported.votes().isEmpty()) {")
+                                .and(DETECTOR, "rejected.add(from);", "remember(from, reported);"),
                         test("detectsRollbackAndRebuildsNode")),
                 new MutationCase(
                         Mutant.of(

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios detect bugs in the calculation of downtime [T3] [T4]. */
 class TimeMutantsTest {
-    private static final String DOWNTIME = "node/src/main/java/io/ngrid/node/loop/Downtime.java";
+    private static final String DOWNTIME = "node/src/main/java/io/ngrid/node/loop/group/Downtime.java";
 
     @TempDir
     Path directory;

@@ -90,18 +90,18 @@ public final class Mutants {
                     "4",
                     "committed by counting an older epoch's entry",
                     REPLICATION + "Leader.java",
-                    "if (ofThisEpoch(committable)) {",
+                    "if (isCurrentEpoch(committable)) {",
                     "if (committable > 0) {"),
             Mutant.of(
                     "5",
                     "likewise, once the no-op is on the leader's disk",
                     REPLICATION + "Leader.java",
-                    "if (ofThisEpoch(committable)) {",
-                    "if (ofThisEpoch(log.flushedIndex())) {"),
+                    "if (isCurrentEpoch(committable)) {",
+                    "if (isCurrentEpoch(log.flushedIndex())) {"),
             Mutant.of(
                     "6",
                     "votes granted without checking the candidate's log",
-                    ELECTION + "Voting.java",
+                    ELECTION + "VoteHandler.java",
                     "return request.last().compareTo(state.last()) >= 0; // [E1]",
                     "return true;"),
             Mutant.of(
@@ -117,14 +117,14 @@ public final class Mutants {
                     "Math.max(voters - replication + 1, majority)",
                     "voters - replication + 1"),
             Mutant.of("9", "a conflicting tail not truncated", REPLICATION + "Follower.java", """
-                                if (entry.index() > log.last().index() || differs(entry.index(), entry.epoch())) {
+                                if (entry.index() > log.last().index() || conflictsAt(entry.index(), entry.epoch())) {
                     """, """
                                 if (entry.index() > log.last().index()) {
                     """),
             Mutant.of(
                     "11",
                     "acknowledged before it is on W disks",
-                    NODE + "loop/leader/Leadership.java",
+                    NODE + "loop/leader/ProposalTracker.java",
                     "head.outcome != null && head.index <= answerableIndex)",
                     "head.outcome != null)"),
             Mutant.of(
@@ -142,7 +142,7 @@ public final class Mutants {
             Mutant.of(
                     "13b",
                     "reads confirmed by heartbeats that do not echo the round",
-                    ELECTION + "Leading.java",
+                    ELECTION + "LeaderRole.java",
                     """
                             boolean isCurrent = heartbeat.epoch() == epoch && heartbeat.echoEpoch() == epoch;
                             if (isCurrent
@@ -159,10 +159,10 @@ public final class Mutants {
             Mutant.of(
                             "14",
                             "session table left out of the checkpoint",
-                            NODE + "state/StateCodec.java",
+                            NODE + "state/checkpoint/StateCodec.java",
                             "header.varint(state.sessions().size());",
                             "header.varint(0);")
-                    .and(NODE + "state/StateCodec.java", "writeSession(out, session._1, session._2);", ""),
+                    .and(NODE + "state/checkpoint/StateCodec.java", "writeSession(out, session._1, session._2);", ""),
             Mutant.of(
                             "15",
                             "poll result not stored",
@@ -183,10 +183,10 @@ public final class Mutants {
             Mutant.of(
                             "16",
                             "a sequence below the floor executed",
-                            NODE + "state/SessionState.java",
+                            NODE + "state/session/SessionState.java",
                             "if (sequence < floor || closed.contains(sequence)) {",
                             "if (closed.contains(sequence)) {")
-                    .and(NODE + "state/SessionState.java", """
+                    .and(NODE + "state/session/SessionState.java", """
                                 throw new IllegalStateException("executed sequence " + first + " while " + next + " is open");
                     """, """
                                 return this;
@@ -194,37 +194,37 @@ public final class Mutants {
             Mutant.of(
                     "17",
                     "'not executed' reported after an attempt of unknown outcome",
-                    NODE + "client/PendingWrite.java",
-                    "return attempts == refused;",
-                    "return attempts == 0 || refused > 0;"),
+                    NODE + "client/session/PendingWrite.java",
+                    "return attempts == rejectedAttempts;",
+                    "return attempts == 0 || rejectedAttempts > 0;"),
             Mutant.of(
                             "18",
                             "sessions ended by every node's own clock",
-                            NODE + "loop/apply/Applying.java",
+                            NODE + "loop/apply/ApplyScheduler.java",
                             "lanes.apply().execute(() -> applier.apply(batch));",
                             "lanes.apply().execute(() -> applier.apply(batch, lanes.nanoTime()));")
                     .and(
-                            NODE + "loop/apply/Applying.java",
+                            NODE + "loop/apply/ApplyScheduler.java",
                             "                applier.apply(batch);",
                             "                applier.apply(batch, lanes.nanoTime());")
                     .and(NODE + "loop/apply/Applier.java", """
                                 public synchronized void apply(List<LogEntry> entries) {
-                                    checkWhole();
-                                    halfApplied = true;
+                                    checkConsistent();
+                                    partiallyApplied = true;
                                     GridState next = state;
                             """, """
                                 private final java.util.Map<Object, Long> seen = new java.util.HashMap<>();
 
                                 void apply(List<LogEntry> entries, long now) {
-                                    checkWhole();
-                                    halfApplied = true;
+                                    checkConsistent();
+                                    partiallyApplied = true;
                                     GridState all = state;
                                     GridState next = new GridState(
                                             all.appliedIndex(), all.appliedEpoch(), all.time(), all.configuration(), all.formation(),
                                             all.queues(), all.maps(),
                                             all.sessions().filterValues(session ->
                                                     now - seen.computeIfAbsent(session, s -> now) < 2_000_000_000L),
-                                            all.ended(), all.deleted(), all.used(), all.agenda(), all.producers(), all.hash());
+                                            all.ended(), all.tombstones(), all.used(), all.expiry(), all.producers(), all.hash());
                             """),
             Mutant.of(
                     "19",
@@ -242,12 +242,12 @@ public final class Mutants {
                     "21",
                     "a torn batch followed by a valid record treated as corruption",
                     STORAGE + "file/RecordReader.java",
-                    "&& view.getLong(at + 16) > badPosition && read(offset)",
-                    "&& read(offset)"),
+                    "&& view.getLong(recordStart + 16) > badPosition",
+                    ""),
             Mutant.of(
                             "22",
                             "a checkpoint published ahead of the node's own log",
-                            NODE + "loop/apply/Checkpointing.java",
+                            NODE + "loop/apply/Checkpointer.java",
                             "if (frozen == null || store.log().flushedIndex() < frozen.bodies().index()) {",
                             "if (frozen == null) {")
                     .and(
@@ -258,7 +258,7 @@ public final class Mutants {
                     "23",
                     "a body consumed during a checkpoint omitted from it",
                     STORAGE + "checkpoint/BodyStore.java",
-                    "instant == null ? 0 : instant.bounds().getOrDefault(queue, 0L);",
+                    "frozen == null ? 0 : frozen.bounds().getOrDefault(queue, 0L);",
                     "0;"),
             Mutant.of(
                     "24",
@@ -269,12 +269,12 @@ public final class Mutants {
             Mutant.of(
                             "29",
                             "'empty' by read accepted for a resent poll",
-                            NODE + "client/ClientProxy.java",
+                            NODE + "client/session/ClientProxy.java",
                             "if (write.attempts > 1) {",
                             "if (write.attempts > 1_000_000) {")
-                    .and(NODE + "loop/leader/Leadership.java", "!write.resent() && looksEmpty(", "looksEmpty("),
+                    .and(NODE + "loop/leader/WriteSequencer.java", "!write.resent() && looksEmpty(", "looksEmpty("),
             Mutant.of("32", "clear keeps the newest element", NODE + "state/QueueExecution.java", """
-                            if (queue.present() > 0) {
+                            if (queue.totalSize() > 0) {
                                 release(queue);
                                 execution.store(queue, queue.cleared());
                     """, """
@@ -296,19 +296,19 @@ public final class Mutants {
             Mutant.of(
                     "35",
                     "a longer class list is accepted despite a different prefix",
-                    NODE + "state/SettingsAgreement.java",
-                    "if (!there.get(i).equals(asked.get(i))) {",
-                    "if (there.size() == asked.size() && !there.get(i).equals(asked.get(i))) {"),
+                    NODE + "state/SettingsCompatibility.java",
+                    "if (!existing.get(i).equals(requested.get(i))) {",
+                    "if (existing.size() == requested.size() && !existing.get(i).equals(requested.get(i))) {"),
             Mutant.of(
                     "36",
                     "an iterator skips an element",
-                    NODE + "state/QueryAnswers.java",
+                    NODE + "state/QueryEvaluator.java",
                     "queue.readyFrom(sequence, Math.min(",
                     "queue.readyFrom(sequence > queue.head() && queue.size() % 4 == 3 ? sequence + 1 : sequence, Math.min("),
             Mutant.of(
                     "37",
                     "a truncated configuration stays in effect",
-                    REPLICATION + "ConfigurationTrack.java",
+                    REPLICATION + "ConfigurationTracker.java",
                     "while (!appended.isEmpty() && appended.getLast().index >= fromIndex) {",
                     "while (!appended.isEmpty() && appended.getLast().index > fromIndex + 100) {"),
             Mutant.of(
@@ -326,24 +326,24 @@ public final class Mutants {
             Mutant.of(
                     "40",
                     "writes in flight at close are reported as not executed",
-                    NODE + "client/ClientProxy.java",
-                    "if (!(call instanceof PendingWrite write && write.place == PendingWrite.Place.IN_FLIGHT)) {",
+                    NODE + "client/session/ClientProxy.java",
+                    "if (!(call instanceof PendingWrite write && write.isInFlight())) {",
                     "if (call.id > 0) {"),
             Mutant.of(
                     "41",
                     "the feature level raised without asking one of the voters",
-                    NODE + "loop/UpgradeWatch.java",
-                    "common = Math.min(common, known(voter));",
+                    NODE + "loop/membership/UpgradeCoordinator.java",
+                    "common = Math.min(common, supportedLevel(voter));",
                     """
                     common = voter.equals(configuration.voters().get(0))
                             ? common
-                            : Math.min(common, known(voter));
+                            : Math.min(common, supportedLevel(voter));
                     """),
             Mutant.of(
                     "42",
                     "voters change without a joint configuration",
                     SPI + "Configuration.java",
-                    "next.equals(present) ? null : present",
+                    "next.equals(current) ? null : current",
                     "null"),
             Mutant.of(
                     "43",
@@ -363,8 +363,8 @@ public final class Mutants {
                     "45",
                     "a change ends before everything is on W disks of the new voters",
                     REPLICATION + "Leader.java",
-                    "return Math.min(local.commitment.index(), kept)",
-                    "return Math.max(local.commitment.index(), kept)"),
+                    "return Math.min(local.commitment.index(), replicated)",
+                    "return Math.max(local.commitment.index(), replicated)"),
             Mutant.of(
                     "60",
                     "a stale ack is accepted",
@@ -380,42 +380,42 @@ public final class Mutants {
             Mutant.of(
                     "62",
                     "deadlines are rounded down",
-                    NODE + "state/Agenda.java",
-                    "Math.addExact(time, GRAIN_NANOS - 1) / GRAIN_NANOS",
-                    "time / GRAIN_NANOS"),
+                    NODE + "state/queue/Deadlines.java",
+                    "Math.addExact(time, RESOLUTION_NANOS - 1) / RESOLUTION_NANOS",
+                    "time / RESOLUTION_NANOS"),
             Mutant.of(
                     "63",
                     "a failed atomic step is not rolled back",
-                    NODE + "state/StepExecution.java",
-                    "execution.goBack(before);",
+                    NODE + "state/CompositeExecution.java",
+                    "execution.rollBack(before);",
                     ""),
             Mutant.of(
                     "64",
                     "a producer's result is forgotten",
-                    NODE + "state/Producers.java",
+                    NODE + "state/session/Producers.java",
                     "new Producers(last.put(name, now), used.with(now.index(), name));",
                     "new Producers(last, used);"),
             Mutant.of(
                             "65",
                             "records left out of the checkpoint",
-                            NODE + "state/QueueCodec.java",
+                            NODE + "state/checkpoint/QueueCodec.java",
                             "for (Node<DeliveryRecord> record : deliveries.records()) {",
-                            "for (Node<DeliveryRecord> record : Deliveries.NONE.records()) {")
+                            "for (Node<DeliveryRecord> record : DeliveryState.NONE.records()) {")
                     .and(
-                            NODE + "state/QueueCodec.java",
+                            NODE + "state/checkpoint/QueueCodec.java",
                             "block.varint(deliveries.records().size());",
                             "block.varint(0);"),
             Mutant.of(
                     "66",
                     "a delivery does not increment the attempts",
-                    NODE + "state/DeliveryRecord.java",
+                    NODE + "state/queue/DeliveryRecord.java",
                     "before == null ? 1 : before.attempts + 1,",
                     "before == null ? 1 : before.attempts,"),
             Mutant.of(
                     "67",
                     "leases expire while there is no leader",
-                    NODE + "state/Agenda.java",
-                    "now + QUIET_NANOS",
+                    NODE + "state/ExpiryIndex.java",
+                    "now + GRACE_NANOS",
                     "now"),
             Mutant.of(
                     "68",
@@ -426,22 +426,22 @@ public final class Mutants {
             Mutant.of(
                             "69",
                             "expiries deferred to the next entry keep their old deadline",
-                            NODE + "state/Agenda.java",
-                            "Math.max(now + 1, Math.max(first.next().getKey().time(), quietUntil))",
-                            "Math.max(first.next().getKey().time(), quietUntil)")
-                    .and(NODE + "state/Execution.java", "MAX_MOVED = 1_000;", "MAX_MOVED = 1;"),
+                            NODE + "state/ExpiryIndex.java",
+                            "Math.max(now + 1, Math.max(first.next().getKey().time(), graceEnd))",
+                            "Math.max(first.next().getKey().time(), graceEnd)")
+                    .and(NODE + "state/Execution.java", "MAX_TRANSITIONS = 1_000;", "MAX_TRANSITIONS = 1;"),
             Mutant.of(
                     "70",
                     "elements expire after half of their time to live",
-                    NODE + "state/QueueState.java",
-                    "Agenda.roundedUp(offered + ttl)",
-                    "Agenda.roundedUp(offered + ttl / 2)"),
+                    NODE + "state/queue/QueueState.java",
+                    "Deadlines.roundUp(offered + ttl)",
+                    "Deadlines.roundUp(offered + ttl / 2)"),
             Mutant.of(
                     "71",
                     "only the bytes of the offer itself count for the capacity",
-                    NODE + "state/QueueState.java",
-                    "bytes <= most - deliveries.sizes().bytes()",
-                    "bytes <= most"),
+                    NODE + "state/queue/QueueState.java",
+                    "bytes <= limit - deliveries.sizes().bytes()",
+                    "bytes <= limit"),
             Mutant.of(
                     "72",
                     "the byte capacity drops one element too many",
@@ -451,26 +451,26 @@ public final class Mutants {
             Mutant.of(
                     "73",
                     "an atomic step ignores its conditions",
-                    NODE + "state/StepExecution.java",
-                    "if ((there == null ? 0 : there.version()) != condition.version()) {",
-                    "if ((there == null ? 0 : there.version()) < 0) {"),
+                    NODE + "state/CompositeExecution.java",
+                    "if ((current == null ? 0 : current.version()) != condition.version()) {",
+                    "if ((current == null ? 0 : current.version()) < 0) {"),
             Mutant.of(
                     "74",
                     "a value expires with the TTL of its predecessor",
-                    NODE + "state/MapHistory.java",
-                    "oldEnd == Versioned.NO_END ? ends : ends.remove(new Moment(oldEnd, key));",
-                    "ends;"),
+                    NODE + "state/map/MapHistory.java",
+                    "oldDeadline == StoredValue.NO_DEADLINE ? deadlines : deadlines.remove(new KeyEvent(oldDeadline, key));",
+                    "deadlines;"),
             Mutant.of(
                     "75",
                     "a resumed listener misses removals",
-                    NODE + "state/MapState.java",
+                    NODE + "state/map/MapState.java",
                     "if (at.at() > index && entries.get(at.key()) == null) {",
                     "if (index == 0 && entries.get(at.key()) == null) {"),
             Mutant.of(
                     "76",
                     "a read misses a write that a follower has acknowledged",
                     REPLICATION + "Leader.java",
-                    "return Math.max(served, shown);",
+                    "return Math.max(served, announcedFlushedIndex);",
                     "return served;"),
             Mutant.of(
                     "49",
@@ -481,7 +481,7 @@ public final class Mutants {
             Mutant.of(
                     "51",
                     "a run of results that is one too long",
-                    NODE + "state/Results.java",
+                    NODE + "state/session/StoredResults.java",
                     "return first + count;",
                     "return first + count + (count > 2 ? 1 : 0);"));
 
