@@ -25,7 +25,7 @@ final class Tlc {
      * @throws IllegalStateException if either is missing
      */
     Tlc(int heapMegabytes) {
-        this.specification = root().resolve("docs/spec");
+        this.specification = root().resolve("docs/internals/spec");
         this.jar = jar();
         this.heapMegabytes = heapMegabytes;
     }
@@ -35,11 +35,11 @@ final class Tlc {
         String given = System.getProperty(ROOT_PROPERTY);
         Path start = Path.of(given == null ? "" : given).toAbsolutePath();
         for (Path path = start; path != null; path = path.getParent()) {
-            if (Files.exists(path.resolve("docs/spec/NGrid.tla"))) {
+            if (Files.exists(path.resolve("docs/internals/spec/NGrid.tla"))) {
                 return path;
             }
         }
-        throw new IllegalStateException("docs/spec/NGrid.tla not found in " + start
+        throw new IllegalStateException("docs/internals/spec/NGrid.tla not found in " + start
                 + " or its parents; set the project root with -D" + ROOT_PROPERTY);
     }
 

@@ -47,7 +47,7 @@ class RollbackTest extends ThreeNodeFixture {
         Member before = voter(1);
         rollBack(old, copy(old));
         cluster.time().runUntil(() -> old.is(NodeState.DEGRADED), 10 * SECOND);
-        assertThat(reason(old)).contains("older copy", "had promised epoch 2");
+        assertThat(reason(old)).contains("older copy", "had reached epoch 2");
         awaitNewStorage(1, before);
         leader.crash(Loss.NONE);
         offer(old, 3);
