@@ -50,8 +50,6 @@ final class StorageMonitor {
 
     /** The current resource shortage other than a full disk, if any [D3]. */
     private Optional<String> shortage() {
-        return space.shortage()
-                .or(() -> Optional.of(reader.shortage()).filter(reason -> !reason.isEmpty()))
-                .or(checkpointer::shortage);
+        return space.shortage().or(reader::shortage).or(checkpointer::shortage);
     }
 }

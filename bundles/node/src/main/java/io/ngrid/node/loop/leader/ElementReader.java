@@ -88,13 +88,8 @@ public final class ElementReader {
         });
     }
 
-    /** Why reads are deferred; empty if none is. Event loop only. */
-    public String shortage() {
-        return deferralReason().orElse("");
-    }
-
     /** The shortage that makes reads wait, if any. Event loop only. */
-    public Optional<String> deferralReason() {
+    public Optional<String> shortage() {
         return Optional.ofNullable(shortage);
     }
 

@@ -304,7 +304,7 @@ public final class LeaderRequests {
 
     /** Withholds all responses that depend on the state, which may be wrong, until called with null [R6]. */
     public void suspend(@Nullable String reason) {
-        if (reason != null && !reason.isEmpty()) {
+        if (reason != null) {
             suspension = new Rejection(RejectReason.NO_QUORUM, reason);
         } else if (suspension != null) {
             suspension = null;

@@ -67,6 +67,6 @@ final class WriteAdmission {
     }
 
     private static @Nullable Rejection rejection(RejectReason reason, @Nullable String message) {
-        return message == null || message.isEmpty() ? null : new Rejection(reason, message);
+        return message == null ? null : new Rejection(reason, message);
     }
 }
