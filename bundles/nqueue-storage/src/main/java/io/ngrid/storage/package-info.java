@@ -17,7 +17,7 @@
  *   <li>{@link QueueVerifier} verifies a closed queue.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage;

@@ -309,8 +309,8 @@ final class StorageMutants {
                     "torn batch followed by a valid record treated as corruption",
                     "log.SegmentedLogTest#unsyncedBadRecordBeforeGoodOneIsTornTail",
                     "file/RecordReader.java",
-                    "&& view.getLong(recordStart + 16) > badPosition && read(offset)",
-                    "&& read(offset)"),
+                    "&& view.getLong(recordStart + 16) > badPosition",
+                    ""),
             mutant(
                     "124",
                     "damage to synced data in a queue's last segment treated as a torn tail",

@@ -7,7 +7,7 @@
  *   <li>{@link BackupCheck} verifies a backup against its manifest.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.backup;

@@ -13,7 +13,7 @@
  *   <li>{@link ReceivedSnapshot} is a checkpoint being received from a peer.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.checkpoint;

@@ -11,7 +11,7 @@
  *       errors such as a failed fsync.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.file;

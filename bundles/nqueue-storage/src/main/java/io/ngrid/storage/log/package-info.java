@@ -12,7 +12,7 @@
  *   <li>{@link LogScan} reads entries that are no longer cached.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.log;

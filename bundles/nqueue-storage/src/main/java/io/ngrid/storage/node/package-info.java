@@ -10,7 +10,7 @@
  *   <li>{@link NewDirectory} creates a directory with an initial state.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.node;

@@ -11,7 +11,7 @@
  *   <li>{@link ListedElements} streams the elements of a checkpointed segment.
  * </ul>
  *
- * <p>Tags such as [D3] refer to rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.segment;

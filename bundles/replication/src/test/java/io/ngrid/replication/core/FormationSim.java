@@ -82,7 +82,7 @@ final class FormationSim {
 
     void start(Node node) {
         node.up = true;
-        node.excluded = "";
+        node.excluded = null;
         node.inbox.clear();
         node.core = new FormationCore(
                 new FormationOptions(
@@ -295,7 +295,10 @@ final class FormationSim {
         LogEntry entry;
 
         final Deque<FormationEvent> inbox = new ArrayDeque<>();
-        String excluded = "";
+
+        @Nullable
+        String excluded;
+
         boolean up;
 
         Node(int number, List<PeerAddress> peers, int replicationQuorum) {
