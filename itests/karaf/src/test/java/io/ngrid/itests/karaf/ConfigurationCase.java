@@ -112,7 +112,7 @@ public class ConfigurationCase extends KarafTestSupport {
                 Map.of("node.id", "node-2"),
                 "node.id = node-2 is not allowed: data.directory ",
                 "belongs to node node-1",
-                "give the old node.id back");
+                "restore the old node.id");
 
         assertEquals(List.of("kept"), shell().succeed("ngrid:map-get default configuration"));
     }
@@ -124,7 +124,7 @@ public class ConfigurationCase extends KarafTestSupport {
         assertRefused(
                 Map.of("data.directory", below.toString()),
                 "data.directory = " + below + " cannot be used: ",
-                "name another one");
+                "choose another one");
     }
 
     /** Neither node can know which one is misconfigured, so both report the conflict. */
@@ -196,7 +196,7 @@ public class ConfigurationCase extends KarafTestSupport {
         assertClear(
                 log.errors().get(0),
                 "heartbeat = fast is not allowed; allowed: a whole number and a unit",
-                "the node keeps its present settings");
+                "the node keeps its current settings");
         assertEquals(before, getOsgiService(NGridNode.class));
     }
 }

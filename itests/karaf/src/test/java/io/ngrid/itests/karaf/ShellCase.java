@@ -111,7 +111,7 @@ public class ShellCase extends KarafTestSupport {
     public void singleNodeKeepsLeadership() throws Exception {
         assertEquals(List.of("node-1 leads now, after 0 ms"), shell().succeed("ngrid:leader-transfer node-1"));
         assertError("ngrid:leader-transfer", "node-1 continues to lead: no other voter is connected");
-        assertError("ngrid:leader-transfer node-9", "node-9 is no voter of this cluster; node-1 is");
+        assertError("ngrid:leader-transfer node-9", "node-9 is not a voter of this cluster; voters: node-1");
     }
 
     @Test
@@ -143,7 +143,7 @@ public class ShellCase extends KarafTestSupport {
         assertError("ngrid:node-promote node-1", "node-1 is a voter already");
         assertError("ngrid:node-promote node-2", "node-2 is not connected");
         assertError("ngrid:node-remove --force node-1", "node-1 is the only voter");
-        assertError("ngrid:force-recover", "the cluster has a leader, node-1: there is no need");
+        assertError("ngrid:force-recover", "the cluster has a leader, node-1: recovery is not needed");
         assertError("ngrid:quorum-set 2", "majority, or 1 to 1");
         for (String quorum : List.of("1", "majority")) {
             assertEquals(

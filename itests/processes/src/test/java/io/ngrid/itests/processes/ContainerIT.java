@@ -97,7 +97,7 @@ class ContainerIT {
         leader.stop();
         await().atMost(LONG)
                 .until(() -> (client.run.output() + withPassword.run.output())
-                        .contains("is handed the leadership by=ngrid-2"));
+                        .contains("received a leadership transfer by=ngrid-2"));
         assertThat(client.shell("ngrid:queue-offer orders missed")).contains("offered");
         assertThat(leader.script("ngrid-check").exits(1)).contains("cannot log in to the shell of " + leader.volume);
         assertThat(leader.script("ngrid-verify").exits(0)).contains("verify: OK");

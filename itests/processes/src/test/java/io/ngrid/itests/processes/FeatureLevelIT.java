@@ -39,7 +39,7 @@ class FeatureLevelIT {
         Path aside = Files.move(data, cluster.directory().resolve("aside"));
         cluster.unpack(Release.FORMAT_1, "closed", OLD, data); // as if its old directory had been restored too
         PlainProcess oldNode = cluster.start(OLD, Release.FORMAT_1);
-        String message = "knows 0 at most: upgrade node-2";
+        String message = "supports at most 0: upgrade node-2";
         await().atMost(LONG).until(() -> cluster.logged(1, message) > 0 && cluster.logged(3, message) > 0);
         assertThat(oldNode.state().leader()).isEqualTo("-");
         oldNode.stop();

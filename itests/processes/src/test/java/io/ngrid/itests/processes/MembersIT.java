@@ -22,10 +22,10 @@ class MembersIT {
     /** Rejections after which an operator would retry. */
     private static final List<String> RETRYABLE = List.of(
             "is not connected",
-            "has not everything yet",
-            "another change is under way",
-            "leads: do it there",
-            "has no leader now");
+            "has not caught up yet",
+            "another change is in progress",
+            "is the leader: run the command there",
+            "has no leader");
 
     /** Responses that mean the change is complete, possibly by a previous leader. */
     private static final List<String> DONE = List.of("changed ", "is a voter already");
