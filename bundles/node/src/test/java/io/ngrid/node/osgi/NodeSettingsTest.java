@@ -134,13 +134,13 @@ class NodeSettingsTest {
                 "replication.quorum | most | majority, or a whole number from 1",
                 "replication.quorum | 0 | majority, or a whole number from 1",
                 "durability | sometimes | fsync, os",
-                "heartbeat | 100 | a whole number and a unit out of ms, s, m, h, d",
-                "operation.timeout | 10 sek | a whole number and a unit",
+                "heartbeat | 100 | a whole number with the unit ms, s, m, h or d",
+                "operation.timeout | 10 sek | a whole number with the unit",
                 "replication.lag.max | 63k | a whole number of bytes from 65536 to 1099511627776",
                 "maps.memory.max | unlimited | a whole number of bytes from 65536 to 1099511627776",
-                "snapshot.rate | 64Mio | unlimited, or a whole number of bytes a second from 65536",
-                "snapshot.rate | -1 | unlimited, or a whole number of bytes a second from 65536",
-                "session.timeout | 1 year | a whole number and a unit",
+                "snapshot.rate | 64Mio | unlimited, or a whole number of bytes per second from 65536",
+                "snapshot.rate | -1 | unlimited, or a whole number of bytes per second from 65536",
+                "session.timeout | 1 year | a whole number with the unit",
                 "insecure | yes | true, false",
             })
     void reportsInvalidSetting(String key, String value, String allowed) {
@@ -156,7 +156,7 @@ class NodeSettingsTest {
         Path misread = Files.createDirectories(directory.resolve("adata"));
         Map<String, String> delivered =
                 Map.of("felix.fileinstall.filename", file.toUri().toString(), "data.directory", misread.toString());
-        String error = file + ": data.directory = " + directory + "/a\\data is not allowed: such a file loses";
+        String error = file + ": data.directory = " + directory + "/a\\data is not allowed: Karaf strips single backslashes";
 
         assertThatThrownBy(() -> NodeSettings.parse(new ConfigFile(delivered)))
                 .hasMessageStartingWith(error)
