@@ -3,7 +3,7 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of NGrid exceptions. The subclass tells the caller what it can assume: after a
+ * The base class of NGrid exceptions. The subclass determines what callers can assume: after a
  * {@link NotExecutedException} the operation has definitely not taken effect, while after an
  * {@link OutcomeUnknownException} it may have.
  *

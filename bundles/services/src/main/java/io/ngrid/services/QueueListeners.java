@@ -94,14 +94,14 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             return; // already unregistered
         }
         try {
-            ClientBundle consumer = ClientBundle.of(bundle);
+            ClientBundle client = ClientBundle.of(bundle);
             ListenerSettings settings = ListenerSettings.of(
                     FrameworkUtil.asMap(reference.getProperties()),
-                    running.listener.getClass().getName() + " of bundle " + consumer.bundle());
+                    running.listener.getClass().getName() + " of bundle " + client.bundle());
             if (settings.equals(running.settings)) {
                 return;
             }
-            DistributedQueue<Object> queue = grid.queue(settings.queue(), consumer);
+            DistributedQueue<Object> queue = grid.queue(settings.queue(), client);
             if (!replace(running, queue, settings)) {
                 return;
             }
@@ -109,7 +109,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     "queue={} listener={} bundle=\"{}\" concurrency={}",
                     settings.queue(),
                     running.listener.getClass().getName(),
-                    consumer.bundle(),
+                    client.bundle(),
                     settings.consumer().concurrency());
         } catch (ConfigurationException e) {
             LOG.error(

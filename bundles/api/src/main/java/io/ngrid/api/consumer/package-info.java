@@ -1,6 +1,6 @@
 /**
- * Runs {@link io.ngrid.api.QueueListener}s. Exported only for NGrid's own bundles, and not part of the API: applications use {@link
- * io.ngrid.api.QueueConsumer}.
+ * Runs {@link io.ngrid.api.QueueListener}s. This package is exported only for NGrid's own bundles and is not part of
+ * the API: applications use {@link io.ngrid.api.QueueConsumer}.
  */
 @Export
 @Version("1.0.0")

@@ -156,7 +156,8 @@ class NodeSettingsTest {
         Path misread = Files.createDirectories(directory.resolve("adata"));
         Map<String, String> delivered =
                 Map.of("felix.fileinstall.filename", file.toUri().toString(), "data.directory", misread.toString());
-        String error = file + ": data.directory = " + directory + "/a\\data is not allowed: Karaf strips single backslashes";
+        String error =
+                file + ": data.directory = " + directory + "/a\\data is not allowed: Karaf strips single backslashes";
 
         assertThatThrownBy(() -> NodeSettings.parse(new ConfigFile(delivered)))
                 .hasMessageStartingWith(error)
