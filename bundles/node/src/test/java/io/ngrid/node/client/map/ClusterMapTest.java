@@ -224,10 +224,10 @@ class ClusterMapTest {
         ClusterMap<String, byte[]> byName = byName("string", "bytes");
         assertThatThrownBy(() -> byName.put("a", new byte[1]))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessage("map m exists with value.codec = string, asked for was bytes");
+                .hasMessage("map m exists with value.codec = string, but the request has bytes");
         assertThatThrownBy(() -> byName("kryo", "string").keySet().iterator())
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("key.codec = string, asked for was kryo");
+                .hasMessageContaining("key.codec = string, but the request has kryo");
         assertThat(byName("string", "string").get("a")).containsExactly('1');
     }
 

@@ -223,7 +223,7 @@ class ClusterQueueTest {
         ClusterQueue<String> other = byName(QueueSettings.of("bounded", "kryo"));
         assertThatThrownBy(other::poll)
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessage("queue bounded exists with codec = string, asked for was kryo");
+                .hasMessage("queue bounded exists with codec = string, but the request has kryo");
         assertThatThrownBy(() -> other.offerAsync("b").get()).hasCauseInstanceOf(ConfigurationException.class);
         assertThat(byName(QueueSettings.of("bounded", "string"))).containsExactly("a");
     }

@@ -114,8 +114,8 @@ class LeaderRequestsTest {
         assertThat(leader.responses()).hasSize(3).allMatch(Response.Executed.class::isInstance);
 
         String full =
-                "maps are full: they take 1000 bytes on every node, maps.memory.max = 1000. Remove entries, or give every"
-                        + " node more";
+                "maps are full: they take 1000 bytes on every node, maps.memory.max = 1000. Remove entries, or raise the"
+                        + " limit on every node";
         leader.write(4, put("b", 0));
         leader.write(5, put("a", 872));
         leader.write(
