@@ -4,7 +4,7 @@
  * <p>The SPI packages exposed by the signatures of {@code NGridNodes} and {@code NodeView} keep a version below 1, so
  * that application bundles still resolve. The others have the version of the release.
  *
- * <p>Tags such as [R6] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [R6] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @Version("0.2.0")

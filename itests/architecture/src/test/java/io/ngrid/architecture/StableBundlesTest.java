@@ -35,7 +35,7 @@ class StableBundlesTest {
                 .toList();
 
         assertThat(recorded)
-                .as("bundles/versions.txt must end with this line for %s; see docs/releasing.md", bundle)
+                .as("bundles/versions.txt must end with this line for %s; see docs/internals/releasing.md", bundle)
                 .endsWith(bundle + " " + version(bundle) + " " + digest(sources));
         assertThat(recorded.stream().map(line -> line.split(" ", -1)[1]))
                 .as("changed sources need a new version")

@@ -1,7 +1,7 @@
 /**
  * The interface of the leader election core.
  *
- * <p>Tags such as [E6] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [E6] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @Version("0.2.0")

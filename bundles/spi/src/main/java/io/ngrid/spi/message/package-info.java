@@ -1,7 +1,7 @@
 /**
  * The messages that nodes exchange, with one record per frame type.
  *
- * <p>Tags such as [E6] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [E6] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @NullMarked

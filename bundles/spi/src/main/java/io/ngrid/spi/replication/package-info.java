@@ -1,7 +1,7 @@
 /**
  * The interfaces of the log replication and cluster formation cores.
  *
- * <p>Tags such as [E4] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [E4] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @Version("0.2.0")

@@ -1,7 +1,7 @@
 /**
  * The storage interfaces: the disk, and a node's persistent state.
  *
- * <p>Tags such as [D1] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [D1] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @Version("0.2.0")

@@ -1,7 +1,7 @@
 /**
  * The interface between a node and the network.
  *
- * <p>Tags such as [M1] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [M1] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @Version("0.2.0")

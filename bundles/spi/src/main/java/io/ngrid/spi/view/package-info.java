@@ -1,7 +1,7 @@
 /**
  * The status and administrative operations of a running node, for JMX and the shell.
  *
- * <p>Tags such as [U1] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [U1] refer to the rules in docs/internals/protocol.md.
  */
 @Export
 @Version("0.2.0")

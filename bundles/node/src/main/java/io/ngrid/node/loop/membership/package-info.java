@@ -1,7 +1,7 @@
 /**
  * Changes to the cluster: voters, feature level, leadership transfer, and recovery of lost nodes.
  *
- * <p>Tags such as [D3] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to the rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.node.loop.membership;

@@ -1,7 +1,7 @@
 /**
  * The connections, addresses and last heartbeats of a node's peers.
  *
- * <p>Tags such as [D3] refer to the rules in docs/protocol.md.
+ * <p>Tags such as [D3] refer to the rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.node.loop.peer;
