@@ -11,22 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param lengths the length of each run, by its first sequence
  */
 public record SequenceSet(SequenceTree<Long> lengths) {
-    public static final SequenceSet NONE = new SequenceSet(SequenceTree.empty(new SequenceTree.Aggregator<>() {
-        @Override
-        public long of(Long length) {
-            return length;
-        }
-
-        @Override
-        public long combine(long a, long b) {
-            return a + b;
-        }
-
-        @Override
-        public long identity() {
-            return 0;
-        }
-    }));
+    public static final SequenceSet NONE =
+            new SequenceSet(SequenceTree.empty(SequenceTree.Aggregator.sum(Long::longValue)));
 
     /** The number of sequences. */
     public long count() {
@@ -35,11 +21,6 @@ public record SequenceSet(SequenceTree<Long> lengths) {
 
     public boolean isEmpty() {
         return lengths.isEmpty();
-    }
-
-    /** The lowest sequence. The set must not be empty. */
-    long first() {
-        return found(lengths.ceiling(Long.MIN_VALUE)).key;
     }
 
     /** The highest sequence plus 1; 0 if the set is empty. */

@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.function.LongBinaryOperator;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +13,19 @@ import org.jspecify.annotations.Nullable;
  * values, such as their earliest deadline. Equality is by entries, regardless of shape.
  */
 public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
-    /** An associative aggregate over values. */
-    public interface Aggregator<V> {
-        /** The aggregate of one value. */
-        long of(V value);
+    /** An associative aggregate: maps each value to a number and combines the numbers, starting from an identity element. */
+    public record Aggregator<V>(ToLongFunction<V> mapper, LongBinaryOperator combiner, long identity) {
+        public static <V> Aggregator<V> sum(ToLongFunction<V> mapper) {
+            return new Aggregator<>(mapper, Long::sum, 0);
+        }
 
-        /** Combines two aggregates. */
-        long combine(long a, long b);
+        public static <V> Aggregator<V> min(ToLongFunction<V> mapper) {
+            return new Aggregator<>(mapper, Math::min, Long.MAX_VALUE);
+        }
 
-        /** The identity element. */
-        long identity();
+        private long combine(long left, V value, long right) {
+            return combiner.applyAsLong(combiner.applyAsLong(left, mapper.applyAsLong(value)), right);
+        }
     }
 
     private final Aggregator<V> aggregator;
@@ -156,7 +161,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     }
 
     private Node<V> node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
-        long all = aggregator.combine(aggregator.combine(aggregate(left), aggregator.of(value)), aggregate(right));
+        long all = aggregator.combine(aggregate(left), value, aggregate(right));
         return new Node<>(key, value, left, right, all, 1 + Math.max(height(left), height(right)));
     }
 

@@ -67,22 +67,7 @@ public record DeliveryState(
 
     /** Records are aggregated by their earliest deadline. */
     private static final SequenceTree<DeliveryRecord> NO_RECORDS =
-            SequenceTree.empty(new SequenceTree.Aggregator<DeliveryRecord>() {
-                @Override
-                public long of(DeliveryRecord element) {
-                    return element.deadline();
-                }
-
-                @Override
-                public long combine(long a, long b) {
-                    return Math.min(a, b);
-                }
-
-                @Override
-                public long identity() {
-                    return DeliveryRecord.NO_DEADLINE;
-                }
-            });
+            SequenceTree.empty(SequenceTree.Aggregator.min(DeliveryRecord::deadline));
 
     public static final DeliveryState NONE = new DeliveryState(
             SequenceSet.NONE, NO_RECORDS, Held.NONE, Totals.NONE, 0, OfferTimes.NONE, ElementSizes.NONE);

@@ -14,22 +14,8 @@ public record ElementSizes(SequenceTree<Block> blocks) {
     public static final int LENGTH = 256;
     private static final int UNKNOWN = -1;
 
-    public static final ElementSizes NONE = new ElementSizes(SequenceTree.empty(new SequenceTree.Aggregator<>() {
-        @Override
-        public long of(Block block) {
-            return block.bytes;
-        }
-
-        @Override
-        public long combine(long a, long b) {
-            return a + b;
-        }
-
-        @Override
-        public long identity() {
-            return 0;
-        }
-    }));
+    public static final ElementSizes NONE =
+            new ElementSizes(SequenceTree.empty(SequenceTree.Aggregator.sum(block -> block.bytes)));
 
     /** The sizes of consecutive elements; {@link #UNKNOWN} marks an empty slot. */
     public static final class Block {

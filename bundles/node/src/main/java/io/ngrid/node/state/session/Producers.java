@@ -22,22 +22,7 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
     private static final int MAX_EVICTIONS = 100;
 
     public static final Producers NONE =
-            new Producers(HashMap.empty(), SequenceTree.empty(new SequenceTree.Aggregator<String>() {
-                @Override
-                public long of(String name) {
-                    return 0;
-                }
-
-                @Override
-                public long combine(long a, long b) {
-                    return 0;
-                }
-
-                @Override
-                public long identity() {
-                    return 0;
-                }
-            }));
+            new Producers(HashMap.empty(), SequenceTree.empty(SequenceTree.Aggregator.sum(name -> 0)));
 
     /**
      * The last operation of a producer.
