@@ -105,7 +105,9 @@ class RepositoryIT {
                 "compile",
                 "dependency:build-classpath");
         String classPath = Files.readString(project.resolve("classpath.txt"));
-        assertThat(classPath).contains("netty-handler", "vavr", "objenesis").doesNotContain("ngrid-kryo");
+        assertThat(classPath)
+                .contains("netty-handler", "vavr", "jackson-core", "objenesis")
+                .doesNotContain("ngrid-kryo");
 
         ProcessBuilder java = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
