@@ -1,77 +1,76 @@
 ------------------------------- MODULE NGrid -------------------------------
 (***************************************************************************)
-(* The safety core of the NGrid protocol: elections with quorum E, commit  *)
-(* with quorum C, answers with W disks, fsync and crashes, log fetch by a  *)
-(* candidate, confirmed reads.  Rule numbers in brackets are protocol.md's.*)
+(* The safety core of the NGrid protocol: elections with quorum E, commits *)
+(* with quorum C, responses with W disks, fsync and crashes, the           *)
+(* candidate's log fetch, and confirmed reads. Tags refer to protocol.md.  *)
 (*                                                                         *)
-(* Messages are not kept.  What each candidate ever asked for, what an     *)
-(* epoch's leader ever had in its log, and what each node ever             *)
-(* acknowledged in an epoch, is kept instead; a late, repeated or          *)
-(* reordered message is a step that uses any part of it.  So every         *)
-(* schedule of a lossy network is covered, and more.  Timers, sticky       *)
-(* leaders [E2], pre-votes [E3], highest ID [E4] and hand-over [E6] only   *)
-(* restrict who stands when; all are covered by "anyone may stand".        *)
+(* Messages are not modelled individually. History variables record every  *)
+(* vote request, every leader's log and every acknowledgement, and a step  *)
+(* may use any part of them. This covers delayed, duplicated, reordered    *)
+(* and lost messages. Timers, sticky leaders [E2], pre-votes [E3], ID      *)
+(* priority [E4] and leadership transfer [E6] only restrict who campaigns  *)
+(* when; here any node may campaign at any time.                           *)
 (*                                                                         *)
-(* Entries carry their epoch only: with one leader an epoch, (epoch, index)*)
-(* identifies an entry.                                                    *)
+(* An entry is represented by its epoch: with one leader per epoch,        *)
+(* (epoch, index) identifies it.                                           *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
   Node, W, MaxEpoch, MaxLen,
-  Parts,     \* which parts of the protocol Next has beside the core:
+  Parts,     \* optional parts of the protocol that Next includes:
              \* "adopt"  an epoch may be learnt from any message   "down"  a leader may step down
              \* "late"   requests of past candidates are granted   "fetch" LOG_FETCH
              \* "follow" followers learn the commit index          "read"  confirmed reads
-             \* "point"  a restart begins from a checkpoint        "batch" requests of many entries, flushes of a part
-             \* "fetches" several answers to LOG_FETCH on the way at once
-             \* "install" snapshots   "count" a follower knows a commit by its own disk and the leader's
-  Mutant     \* "none", or the name of one planted fault
+             \* "point"  a restart begins from a checkpoint        "batch" requests of many entries, partial flushes
+             \* "fetches" several LOG_FETCH responses in flight
+             \* "install" snapshots   "count" a follower commits from its own and the leader's disk
+  Mutant     \* "none", or the name of one injected bug
 
 Max(a, b) == IF a > b THEN a ELSE b
 Min(a, b) == IF a < b THEN a ELSE b
 
-(* A configuration has one half, or two while it is joint: the old and the new one.  A half has voters and a W.  Members  *)
-(* are storages: a node whose disk was replaced is another member.                                                         *)
+(* A configuration has one half (voters and W), or an old and a new half while it is joint. Members are storages, so a node *)
+(* with a replaced disk is a different member. *)
 Half(voters, w) == [voters |-> voters, w |-> w]
 N(half) == Cardinality(half.voters)
 E(half) == LET e == N(half) - half.w + 1 IN IF Mutant = "no-majority-floor" THEN e ELSE Max(e, (N(half) \div 2) + 1)
 C(half) == N(half) - E(half) + 1
 Disks(half) == half.w
 
-(* A run that changes members puts definitions of its own in the place of these two. *)
-First == Half(Node, W)     \* what the cluster is formed with
-Halves == {First}          \* what a change may lead to
+(* Models with membership changes override these two definitions. *)
+First == Half(Node, W)     \* the initial configuration
+Halves == {First}          \* the possible targets of a change
 AllHalves == {half \in [voters : SUBSET Node, w : 1..Cardinality(Node)] : half.w <= N(half)}
 
 Epoch == 1..MaxEpoch
 None == "none"
 
 VARIABLES
-  epoch, voted,        \* durable promises [E1]
-  log, flushed,        \* log and the length of it that is certainly on disk [R1]
-  stale,               \* logs that may be on disk instead, while a cut has no fsync yet [R3]
+  epoch, voted,        \* durable epoch and vote [E1]
+  log, flushed,        \* the log and its durable length [R1]
+  stale,               \* logs that may be on disk instead, until a truncation is synced [R3]
   role, votes,         \* "follower", "candidate", "leader"; votes given to a candidate
   verified,            \* highest index that this epoch's requests have verified here
   commit,              \* volatile commit index
   asked,               \* history: <<epoch, candidate, last epoch, length>> of every candidacy ("late" only)
-  leaderLog,           \* epoch -> log its leader ever had (history: requests on the way)
-  leaderCommit,        \* epoch -> commit index its leader ever had
+  leaderLog,           \* epoch -> its leader's longest log (history: requests in flight)
+  leaderCommit,        \* epoch -> its leader's highest commit index
   configs,             \* history: the entries that are configurations, with their epoch and index
   acked,               \* epoch -> node -> highest index it ever acknowledged in that epoch
-  shown,               \* epoch -> what its leader has told followers of its own disk, and who that is
-  fetch,               \* answers to LOG_FETCH on the way; at most one without "fetches"
+  shown,               \* epoch -> its leader, and the durable index that it reported
+  fetch,               \* LOG_FETCH responses in flight; at most one without "fetches"
   read,                \* one read in progress, or <<>>
   committed,           \* history: <<index, epoch, epoch of the leader that committed it first>>
-  answered,            \* history: every <<index, epoch>> ever answered as done
-  badRead              \* TRUE once a read was answered from too old a state
+  answered,            \* history: every <<index, epoch>> acknowledged to a caller
+  badRead              \* TRUE once a read was answered from a stale state
 
 node == <<epoch, voted, log, flushed, stale, role, votes, verified, commit>>
 hist == <<asked, leaderLog, leaderCommit, configs, acked, committed, answered, badRead, shown>>
 vars == <<node, hist, fetch, read>>
 
 LastEpoch(l) == IF l = <<>> THEN 0 ELSE l[Len(l)]
-(* Whether a log that ends at (epoch, length) a is more up to date than one that ends at b. *)
+(* Whether a log ending at a = (epoch, length) is more up to date than one ending at b. *)
 Ahead(a, b) == a[1] > b[1] \/ (a[1] = b[1] /\ a[2] > b[2])
 End(l) == <<LastEpoch(l), Len(l)>>
 Newer(a, b) == Ahead(End(a), End(b))
@@ -80,18 +79,18 @@ Newer(a, b) == Ahead(End(a), End(b))
 Latest(found) == CHOOSE c \in found : \A d \in found : d.index <= c.index
 Config(l) == Latest({c \in configs : c.index = 0 \/ (c.index <= Len(l) /\ l[c.index] = c.epoch)})
 
-(* c2 replaces the storage of c, with the same node ID, if a change takes only c out and brings only c2 in. *)
+(* c2 replaces the storage of c, under the same node ID, if a change removes only c and adds only c2. *)
 SameNode(c, c2) == \E joint \in {j \in configs : Len(j.halves) = 2} :
   LET old == joint.halves[1].voters  new == joint.halves[2].voters IN {old \ new, new \ old} = {{c}, {c2}}
 
-(* Who among members counts for n in a half: its voters. *)
+(* The members that n counts in a half: its voters. *)
 Counted(n, members, half) ==
   CASE Mutant = "learner-counts" -> members
     [] Mutant = "removed-leader-counts" -> members \cap (half.voters \cup {n})
     [] Mutant = "replaced-disk-counts" -> {m \in half.voters : \E old \in members : old = m \/ SameNode(old, m)}
     [] OTHER -> members \cap half.voters
 
-(* A quorum is one in each half of the latest configuration that n has in its log. *)
+(* A quorum must hold in each half of the latest configuration in n's log. *)
 Enough(n, members, Size(_)) == LET halves == Config(log[n]).halves IN
   \A i \in DOMAIN halves : Cardinality(Counted(n, members, halves[i])) >= Size(halves[i])
 
@@ -123,7 +122,7 @@ Stand(n, e) ==
   /\ asked' = IF "late" \in Parts THEN asked \cup {<<e, n, LastEpoch(log[n]), Len(log[n])>>} ELSE asked
   /\ UNCHANGED <<log, flushed, stale, commit, leaderLog, leaderCommit, configs, acked, committed, answered, badRead, shown, fetch, read>>
 
-(* m votes for n, which asked in epoch e with a log that ended at last. *)
+(* m votes for n, which requested the vote in epoch e with a log ending at last. *)
 Grant(m, n, e, last) ==
   /\ m # n
   /\ \/ epoch[m] < e
@@ -138,7 +137,7 @@ Grant(m, n, e, last) ==
 
 GrantAsked(m, n, e) == \E a \in asked : a[1] = e /\ a[2] = n /\ Grant(m, n, e, <<a[3], a[4]>>)
 
-(* A message shows an epoch that someone is in, or was, or was about to promise when its disk failed [D1]. *)
+(* A message carries an epoch that some node is in, was in, or was persisting when its disk failed [D1]. *)
 Adopt(m, e) ==
   /\ epoch[m] < e /\ e <= Highest + 1
   /\ epoch' = [epoch EXCEPT ![m] = e]
@@ -167,11 +166,11 @@ Common(a, b) == CHOOSE k \in 0..Min(Len(a), Len(b)) :
   /\ \A i \in 1..k : a[i] = b[i]
   /\ k = Min(Len(a), Len(b)) \/ a[k + 1] # b[k + 1]
 
-(* What the log of n may be on disk if all behind a length is cut, and the cut had no fsync. *)
+(* The logs that n's disk may hold after an unsynced truncation to the given length. *)
 Uncut(n, length) == stale[n] \cup {SubSeq(log[n], 1, k) : k \in Max(flushed[n], length + 1)..Len(log[n])}
 
-(* [E4] A node that is behind takes over the log of one that is ahead; in a higher epoch, if it cuts for that what it may *)
-(* have acknowledged in its own. *)
+(* [E4] A node fetches a more up-to-date log. It moves to a higher epoch if that truncates entries that it may have *)
+(* acknowledged in the current one. *)
 Fetch(x, y) ==
   /\ fetch = {} \/ "fetches" \in Parts
   /\ role[x] # "leader" /\ Newer(log[y], log[x])
@@ -192,7 +191,7 @@ UseFetch(f) ==
              /\ voted' = [voted EXCEPT ![x] = IF e > epoch[x] THEN None ELSE @]
              /\ role' = [role EXCEPT ![x] = "follower"]
              /\ votes' = [votes EXCEPT ![x] = {}]
-             /\ verified' = [verified EXCEPT ![x] = IF e > epoch[x] THEN 0 ELSE Min(@, same)]  \* less only for "late-fetch"
+             /\ verified' = [verified EXCEPT ![x] = IF e > epoch[x] THEN 0 ELSE Min(@, same)]  \* decreases only for "late-fetch"
              /\ log' = [log EXCEPT ![x] = f.log]
              /\ flushed' = [flushed EXCEPT ![x] = Min(@, same)]
              /\ stale' = [stale EXCEPT ![x] = Uncut(x, same)]
@@ -212,7 +211,7 @@ Write(n, k, new) ==
 
 Offer(n, k) == Write(n, k, {})
 
-(* A REPLICATION_REQUEST of epoch e, entries p+1..k, reaches m at any time; one with p = k = 0 is a heartbeat's c. *)
+(* A REPLICATION_REQUEST of epoch e with entries p+1..k reaches m at any time; p = k = 0 models a heartbeat's commit index c. *)
 Replicate(m, e, p, k, c) ==
   LET L == leaderLog[e]
       conflict == {i \in p + 1..Min(k, Len(log[m])) : log[m][i] # L[i]}
@@ -237,7 +236,7 @@ Replicate(m, e, p, k, c) ==
   /\ commit' = [commit EXCEPT ![m] = Max(@, Min(c, Min(seen, Len(log'[m]))))]
   /\ UNCHANGED <<hist, fetch, read>>
 
-(* [R1] The log gets an fsync up to k, and with it a cut behind which it was continued. *)
+(* [R1] The log is synced up to k, including any truncation that preceded those entries. *)
 Flush(n, k) ==
   /\ flushed[n] < k /\ k <= Len(log[n])
   /\ flushed' = [flushed EXCEPT ![n] = k]
@@ -248,7 +247,7 @@ AckOf(m) ==
   LET disk == IF Mutant = "ack-before-fsync" THEN Len(log[m]) ELSE flushed[m]
   IN IF role[m] = "leader" \/ Mutant = "ack-unverified" THEN disk ELSE Min(disk, verified[m])
 
-(* A leader's own disk counts by such a step too. *)
+(* The leader's own disk is counted through this step too. *)
 Ack(m, i) ==
   /\ epoch[m] > 0 /\ role[m] # "candidate" /\ i <= AckOf(m) /\ i > acked[epoch[m]][m]
   /\ acked' = [acked EXCEPT ![epoch[m]][m] = i]
@@ -277,13 +276,13 @@ Answer(n, i) ==
   /\ answered' = answered \cup {<<i, log[n][i]>>}
   /\ UNCHANGED <<node, asked, leaderLog, leaderCommit, configs, acked, committed, badRead, shown, fetch, read>>
 
-(* [R5] A leader tells followers what its own disk has. *)
+(* [R5] The leader reports its durable index to followers. *)
 Show(n, i) ==
   /\ role[n] = "leader" /\ i > shown[epoch[n]].index /\ i <= acked[epoch[n]][n]
   /\ shown' = [shown EXCEPT ![epoch[n]] = [index |-> i, by |-> n]]
   /\ UNCHANGED <<node, asked, leaderLog, leaderCommit, configs, acked, committed, answered, badRead, fetch, read>>
 
-(* Where two disks are enough, the follower whose disk is the second one commits, and answers its own callers. *)
+(* If two disks suffice, the follower with the second copy commits and responds to its own callers. *)
 Count(n, j) ==
   LET now == Config(log[n]) IN
   /\ role[n] = "follower" /\ epoch[n] > 0 /\ shown[epoch[n]].by # n
@@ -297,7 +296,7 @@ Count(n, j) ==
   /\ UNCHANGED <<epoch, voted, log, flushed, stale, role, votes, verified, asked, leaderLog, leaderCommit, configs, acked, badRead, shown, fetch, read>>
 
 -----------------------------------------------------------------------------
-(* [M3] Changes of the voters and of W.  A learner is in no half; it gets the log and votes like any other, and is not counted. *)
+(* [M3] Changes of the voters and of W. A learner is in no half; it replicates and votes, but is not counted. *)
 
 (* [R5] *)
 Serves(n) == role[n] = "leader" /\ commit[n] > 0 /\ log[n][commit[n]] = epoch[n]
@@ -309,8 +308,8 @@ Change(n, new) ==
   /\ Serves(n) /\ Len(now.halves) = 1 /\ now.index <= commit[n] /\ new # now.halves[1]
   /\ Configure(n, IF Mutant = "no-joint" THEN <<new>> ELSE <<now.halves[1], new>>)
 
-(* The change ends with its second half, or is taken back with its first: when an entry of the leader's own epoch was        *)
-(* committed under joint, and is on W disks of the half that stays.  Who began the change may take it back at any time.      *)
+(* A change completes with the new half, or aborts with the old one, once an entry of the leader's epoch is committed under *)
+(* the joint configuration and is on W disks of the remaining half. The initiating leader may abort at any time. *)
 Settle(n, which) ==
   LET now == Config(log[n])
       half == now.halves[which]
@@ -324,11 +323,11 @@ Settle(n, which) ==
   /\ Configure(n, <<half>>)
 
 -----------------------------------------------------------------------------
-(* [L1] A read notes what it must see, collects echoes, and is answered. *)
+(* [L1] A read records the index that it must see, collects echoes, and is answered. *)
 
 Newest == LET indexes == {leaderCommit[e] : e \in Epoch} \cup {a[1] : a \in answered} IN CHOOSE i \in indexes : \A j \in indexes : j <= i
 
-(* What the leader has shown of its disk a follower may have answered. *)
+(* A follower may have answered up to the durable index that the leader reported. *)
 Served(n) == IF Mutant = "read-behind-follower" THEN commit[n] ELSE Max(commit[n], shown[epoch[n]].index)
 
 ReadStart(n) ==
@@ -345,7 +344,7 @@ Echoes(half) == IF Mutant = "read-unconfirmed" THEN 1 ELSE IF Mutant = "read-one
 
 Confirmed(r) == role[r.at] = "leader" /\ epoch[r.at] = r.epoch /\ Enough(r.at, r.echoed, Echoes)
 
-(* A read that is not confirmed is not answered. *)
+(* An unconfirmed read is dropped. *)
 ReadEnd ==
   /\ read # <<>>
   /\ badRead' = (badRead \/ (Confirmed(read[1]) /\ read[1].index < read[1].must))
@@ -355,7 +354,7 @@ ReadEnd ==
 -----------------------------------------------------------------------------
 MayBeFound(n) == stale[n] \cup {SubSeq(log[n], 1, k) : k \in flushed[n]..Len(log[n])}
 
-(* Power fails; n starts again with the log l, and a state that is applied up to c. *)
+(* After a power failure, n restarts with log l and a state applied up to c. *)
 Crash(n, l, c) ==
   /\ l \in MayBeFound(n) /\ c <= commit[n] /\ c <= flushed[n]
   /\ log' = [log EXCEPT ![n] = l]
@@ -368,8 +367,8 @@ Crash(n, l, c) ==
   /\ voted' = [voted EXCEPT ![n] = IF Mutant = "vote-forgotten" THEN None ELSE @]
   /\ UNCHANGED <<epoch, hist, fetch, read>>
 
-(* [C1] n puts a leader's checkpoint, of what that leader had committed up to i, in the place of its state, and opens its *)
-(* log anew: the log it had, if that has entry i on disk, else one that begins behind i. *)
+(* [C1] n installs a leader's checkpoint at committed index i. It keeps its log if entry i is on disk, and otherwise restarts *)
+(* the log after i. *)
 Install(n, e, i, kept) ==
   LET L == leaderLog[e]
       has == IF i > Len(log[n]) THEN FALSE ELSE log[n][i] = L[i]
@@ -389,7 +388,7 @@ Install(n, e, i, kept) ==
 -----------------------------------------------------------------------------
 Has(part) == part \in Parts
 
-(* Sets that depend on the state, and one disjunct a kind of step: so random walks choose evenly between the kinds. *)
+(* State-dependent sets and one disjunct per kind of step make random walks choose uniformly among the kinds. *)
 Elect ==
   \/ \E n \in Node : \E e \in {epoch[n] + 1, Highest + 1} : e <= MaxEpoch /\ Stand(n, e)
   \/ \E m \in Node : \E n \in {n \in Node : role[n] = "candidate" /\ m \notin votes[n]} : Grant(m, n, epoch[n], End(log[n]))
@@ -434,21 +433,21 @@ OneLeaderAnEpoch == \A a, b \in Node : role[a] = "leader" /\ role[b] = "leader" 
 (* No index is ever committed with two entries. *)
 Agreement == \A a, b \in committed : a[1] = b[1] => a[2] = b[2]
 
-(* Whoever leads a later epoch than the one that committed an entry has it. *)
+(* The leader of any later epoch has every committed entry. *)
 Completeness == \A n \in Node : role[n] = "leader" =>
   \A c \in committed : c[3] < epoch[n] => IF Len(log[n]) < c[1] THEN FALSE ELSE log[n][c[1]] = c[2]
 
-(* What a node believes committed is committed. *)
+(* Every index that a node considers committed is committed. *)
 CommitIsTrue == \A n \in Node : \A i \in 1..commit[n] : IF i > Len(log[n]) THEN FALSE ELSE \E c \in committed : c[1] = i /\ c[2] = log[n][i]
 
-(* What was answered as done stays on W disks of the voters (no disk is lost here).  While joint is committed, one half is   *)
-(* enough: a leader needs votes of both. *)
+(* Every acknowledged write stays on W disks of the voters (no disk is lost here). While a joint configuration is committed, *)
+(* one half suffices, because a leader needs votes from both. *)
 OnDisks ==
   LET halves == Latest({c \in configs : c.index = 0 \/ \E d \in committed : d[1] = c.index /\ d[2] = c.epoch}).halves
       OnDisk(m, a) == IF flushed[m] < a[1] THEN FALSE ELSE log[m][a[1]] = a[2]
   IN \A a \in answered : \E i \in DOMAIN halves : Cardinality({m \in halves[i].voters : OnDisk(m, a)}) >= halves[i].w
 
-(* What a node acknowledged in an epoch it keeps while it is in that epoch: so its leader need never count backwards [R4]. *)
+(* A node keeps what it acknowledged for the rest of that epoch, so the leader's match index never decreases [R1]. *)
 AckedIsKept == \A n \in Node : epoch[n] > 0 =>
   LET i == acked[epoch[n]][n] IN i <= flushed[n] /\ Common(leaderLog[epoch[n]], log[n]) >= i
 
@@ -456,7 +455,7 @@ Linearizable == ~badRead
 
 EpochsGrow == \A n \in Node : \A i \in 1..Len(log[n]) : log[n][i] <= epoch[n] /\ (i > 1 => log[n][i - 1] <= log[n][i])
 
-(* Whatever a restart finds, it finds what was flushed. *)
+(* A restart always finds the flushed entries. *)
 FlushedIsKept == \A n \in Node : flushed[n] <= Len(log[n]) /\ \A l \in MayBeFound(n) : Common(l, log[n]) >= flushed[n]
 
 =============================================================================

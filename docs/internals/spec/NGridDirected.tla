@@ -1,8 +1,8 @@
 --------------------------- MODULE NGridDirected ---------------------------
 (***************************************************************************)
-(* Some faults show only after several elections, too deep for a search    *)
-(* from the beginning that ends within seconds.  Here a script of steps    *)
-(* comes first, each allowed by NGrid, and then everything NGrid allows.   *)
+(* Some bugs appear only after several elections, too deep for a short     *)
+(* search from the initial state. This module first runs a script of steps *)
+(* that NGrid allows, and then explores all of NGrid.                      *)
 (***************************************************************************)
 EXTENDS NGridSteps
 

@@ -1,13 +1,13 @@
 ---------------------------- MODULE NGridPrompt ----------------------------
 (***************************************************************************)
-(* A change of members or of W takes so many steps that hardly a walk      *)
-(* through NGrid begins one.  Here disks, acknowledgements, commits and    *)
-(* answers are prompt: while one of them is due, nothing else happens, and *)
-(* nothing crashes.  All that happens here is allowed by NGrid.            *)
+(* A change of voters or W takes so many steps that random walks through   *)
+(* NGrid rarely begin one. Here fsyncs, acknowledgements, commits and      *)
+(* responses take priority over all other steps, and no node crashes.      *)
+(* Every behaviour is also one of NGrid.                                   *)
 (***************************************************************************)
 EXTENDS NGrid
 
-(* Nodes that have something to flush or acknowledge, and what a leader may commit and answer. *)
+(* Nodes with a pending flush or acknowledgement, and the indexes that a leader may commit and answer. *)
 Flushes == {n \in Node : flushed[n] < Len(log[n])}
 Acks == {n \in Node : epoch[n] > 0 /\ role[n] # "candidate" /\ AckOf(n) > acked[epoch[n]][n]}
 Own(n, from, to) == {i \in from..to : role[n] = "leader" /\ log[n][i] = epoch[n]}
@@ -16,7 +16,7 @@ Answers(n) == {i \in Own(n, 1, commit[n]) : <<i, epoch[n]>> \notin answered /\ E
 
 Idle == Flushes = {} /\ Acks = {} /\ \A n \in Node : Commits(n) = {} /\ Answers(n) = {}
 
-(* What is due, one after the other: their order makes no difference. *)
+(* Pending steps run in a fixed order, because their order does not matter. *)
 Due ==
   LET One(S) == CHOOSE x \in S : TRUE IN
   IF Flushes # {} THEN LET n == One(Flushes) IN Flush(n, Len(log[n]))

@@ -1,13 +1,13 @@
 ----------------------------- MODULE NGridSteps -----------------------------
 (***************************************************************************)
-(* The steps of NGrid by name, as runs of the code are recorded: a tuple of*)
-(* a name, the node that acts, and what it says it did.  A step here is the*)
-(* action of NGrid of that name, with the parameters as recorded and, where*)
-(* the code shows what it came to, with that compared.                     *)
+(* NGrid's actions in the form of recorded steps: tuples of a name, the    *)
+(* acting node and arguments. Each step is the action of that name with    *)
+(* the recorded parameters. Recorded results are compared with the         *)
+(* action's.                                                               *)
 (***************************************************************************)
 EXTENDS NGrid
 
-(* What a restart finds from index `first` on is recorded; what lies before was compacted, and is what it was. *)
+(* A restart records the log from index `first`; the compacted prefix is unchanged. *)
 Found(n, first, epochs) == SubSeq(log[n], 1, first - 1) \o epochs
 
 Step(s) ==
@@ -17,12 +17,12 @@ Step(s) ==
          IF "late" \in Parts THEN GrantAsked(n, s[3], s[4])
          ELSE role[s[3]] = "candidate" /\ epoch[s[3]] = s[4] /\ Grant(n, s[3], s[4], End(log[s[3]]))
     [] s[1] = "adopt" -> Adopt(n, s[3])                                   \* epoch
-    [] s[1] = "lead" -> Lead(n) /\ epoch[n] = s[3] /\ Len(log'[n]) = s[4] \* epoch, log's length then
+    [] s[1] = "lead" -> Lead(n) /\ epoch[n] = s[3] /\ Len(log'[n]) = s[4] \* epoch, resulting log length
     [] s[1] = "down" -> StepDown(n) /\ epoch[n] = s[3]                    \* epoch
-    [] s[1] = "fetch" ->             \* from whom; in the answer: epoch, last epoch, length; one that comes too late is none
+    [] s[1] = "fetch" ->             \* sender; the response's epoch, last epoch and length; late responses are ignored
          /\ epoch[s[3]] = s[4] /\ End(log[s[3]]) = <<s[5], s[6]>>
          /\ IF role[n] = "leader" \/ ~Newer(log[s[3]], log[n]) THEN UNCHANGED vars ELSE Fetch(n, s[3])
-    [] s[1] = "use" ->               \* epoch in the answer; epoch then, first index cut or 0, epochs of the entries appended
+    [] s[1] = "use" ->               \* the response's epoch; resulting epoch, first truncated index or 0, epochs of the entries appended
          \E f \in fetch :
            /\ f.to = n /\ f.asked = epoch[n] /\ f.sender = s[3]
            /\ f.log = (IF s[5] = 0 THEN log[n] ELSE SubSeq(log[n], 1, s[5] - 1)) \o s[6]
@@ -31,7 +31,7 @@ Step(s) ==
     [] s[1] = "change" -> Change(n, Half(s[4], s[5])) /\ epoch[n] = s[3] \* epoch, the new voters, the new W
     [] s[1] = "settle" -> Settle(n, IF s[4] = "new" THEN 2 ELSE 1) /\ epoch[n] = s[3]      \* epoch, which half stays
     [] s[1] = "replicate" ->         \* epoch, previous (epoch, index), epochs of the entries, commit index in the request;
-                                     \* first index cut or 0, epochs of the entries appended, commit index then
+                                     \* first truncated index or 0, epochs of the entries appended, resulting commit index
          LET k == s[5] + Len(s[6]) IN
          /\ k <= Len(leaderLog[s[3]]) /\ s[6] = SubSeq(leaderLog[s[3]], s[5] + 1, k)
          /\ s[5] > 0 => s[4] = leaderLog[s[3]][s[5]]
@@ -54,7 +54,7 @@ Step(s) ==
     [] s[1] = "drop" -> ReadEnd
     [] s[1] = "install" -> \E e \in Epoch :                                 \* index, its epoch, whether the log is kept
          s[3] <= Len(leaderLog[e]) /\ leaderLog[e][s[3]] = s[4] /\ Install(n, e, s[3], s[5] = "kept")
-    [] s[1] = "crash" ->             \* promise found: epoch, vote; first index and epochs of the log found; applied index
+    [] s[1] = "crash" ->             \* recovered epoch, vote; first index and epochs of the log found; applied index
          /\ epoch[n] = s[3] /\ voted[n] = s[4]
          /\ Crash(n, Found(n, s[5], s[6]), s[7])
 

@@ -1,17 +1,16 @@
 ----------------------------- MODULE NGridTrace -----------------------------
 (***************************************************************************)
-(* Recorded runs against the specification.  Each run begins where a       *)
-(* cluster has just formed [M1], and is one path: its next step is taken if*)
-(* NGrid allows it.  Nothing happens between two recorded steps.  For every*)
-(* run TLC prints "accepted", or "rejected", the step, and what NGrid has  *)
-(* of the node at that place.                                              *)
+(* Checks recorded runs against the specification. Each run is a single    *)
+(* path from a newly formed cluster [M1], with no hidden steps; its next   *)
+(* step is taken if NGrid allows it. For each run, TLC prints "accepted",  *)
+(* or "rejected" with the step and the specified state of the node.        *)
 (***************************************************************************)
 EXTENDS NGridSteps, TLC
 
 VARIABLES run, at
 
-(* All nodes hold the formation entry, of epoch 1, which nobody leads or will ask a vote for: as if a leader had been   *)
-(* elected, had brought its no-op to all disks, and had stepped down. *)
+(* All nodes hold the formation entry of epoch 1, which has no leader or candidate. This is equivalent to a leader having *)
+(* replicated its no-op to all disks and stepped down. *)
 Formed ==
   /\ epoch = [n \in Node |-> 1] /\ voted = [n \in Node |-> None]
   /\ log = [n \in Node |-> <<1>>] /\ flushed = [n \in Node |-> 1] /\ stale = [n \in Node |-> {}]
@@ -34,7 +33,7 @@ Seen(s) ==
    verified |-> verified[n], commit |-> commit[n], votes |-> votes[n], acked |-> acked[epoch[n]],
    leaderLog |-> End(leaderLog[epoch[n]]), read |-> read]
 
-(* The invariants, where a run ends: what was ever committed and answered is still remembered there. *)
+(* The invariants are checked at the end of a run, since the history variables retain all commits and responses. *)
 Holds == Agreement /\ Completeness /\ CommitIsTrue /\ OnDisks /\ EpochsGrow /\ FlushedIsKept
 
 TraceNext(Runs) ==
