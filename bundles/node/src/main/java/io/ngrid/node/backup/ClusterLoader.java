@@ -100,7 +100,7 @@ final class ClusterLoader implements ContentSink {
         name = owner(saved.name());
         onlyDeadLetters = !name.equals(saved.name());
         savedTtl = saved.deliveries().elementTtl();
-        QueueState existing = catalog.state().queues().get(name).getOrNull();
+        QueueState existing = catalog.state().queue(name);
         if (onlyDeadLetters) {
             QueueSettings current = existing == null ? QueueSettings.of(name, saved.codec()) : existing.settings();
             // Below feature level 4, dead letters of every codec were kept in a queue of codec bytes.
@@ -113,7 +113,7 @@ final class ClusterLoader implements ContentSink {
 
     /** Exports without a header, and backups below feature level 4, contain dead letters as a separate queue. */
     private String owner(String queue) {
-        QueueState existing = catalog.state().queues().get(queue).getOrNull();
+        QueueState existing = catalog.state().queue(queue);
         if (existing != null) {
             return Objects.requireNonNullElse(existing.origin(), queue);
         }
@@ -160,7 +160,7 @@ final class ClusterLoader implements ContentSink {
         name = next.settings().name();
         onlyDeadLetters = false;
         requireEmpty(section, before.maps().get(name).map(MapState::size).getOrElse(0), "ngrid:map-delete " + name);
-        define(settings.define(next, catalog.state().maps().get(name).getOrNull()));
+        define(settings.define(next, catalog.state().map(name)));
     }
 
     @Override

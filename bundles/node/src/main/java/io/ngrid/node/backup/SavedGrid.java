@@ -174,9 +174,9 @@ public final class SavedGrid implements AutoCloseable {
             }
         }
         for (MapState map : state.maps().values()) {
-            MapState before = checkpoint.maps().get(map.settings().name()).getOrNull();
-            boolean same = before != null && before.created() == map.created();
-            long changes = map.puts() + map.removes() - (same ? before.puts() + before.removes() : 0);
+            MapState before = checkpoint.map(map.settings().name());
+            long earlier = before != null && before.created() == map.created() ? before.puts() + before.removes() : 0;
+            long changes = map.puts() + map.removes() - earlier;
             if (changes > 0) {
                 notes.add("map " + map.settings().name() + ": its last " + changes + " changes were made" + where);
             }
@@ -186,7 +186,7 @@ public final class SavedGrid implements AutoCloseable {
 
     /** The queue as of the checkpoint, or an empty queue if it was created later. */
     private QueueState before(QueueState queue) {
-        QueueState before = checkpoint.queues().get(queue.settings().name()).getOrNull();
+        QueueState before = checkpoint.queue(queue.settings().name());
         return before != null && before.created() == queue.created()
                 ? before
                 : new QueueState(queue.created(), queue.settings(), 1, 1, 0, 0);
@@ -327,9 +327,7 @@ public final class SavedGrid implements AutoCloseable {
 
     /** The queue that a dead-letter queue belongs to; null for an ordinary queue, or if that queue no longer exists. */
     private @Nullable QueueState origin(QueueState queue) {
-        return queue.origin() == null
-                ? null
-                : state.queues().get(queue.origin()).getOrNull();
+        return queue.origin() == null ? null : state.queue(queue.origin());
     }
 
     private void check(Selection selection) {

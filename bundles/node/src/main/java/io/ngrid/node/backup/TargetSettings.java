@@ -5,9 +5,9 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
-import io.ngrid.node.backup.json.JsonLinesWriter;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.SettingsCodec;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
@@ -33,32 +33,32 @@ final class TargetSettings {
 
     /** The action that creates or completes the target queue. */
     Action define(QueueSettings saved, int level, @Nullable QueueState target) {
-        String what = "queue " + saved.name();
-        checkLevel(what, saved.codec(), level);
+        String subject = "queue " + saved.name();
+        checkLevel(subject, saved.codec(), level);
         if (target == null) {
             return clusterLevel == FeatureLevel.FIRST
                     ? new CatalogAction.CreateQueue(saved)
                     : new CatalogAction.DefineQueue(saved, false);
         }
         QueueSettings current = target.settings();
-        requireCompatible(what, "codec", current.codec(), saved.codec());
-        requireCompatible(what, current.classes(), saved.classes());
+        requireCompatible(subject, "codec", current.codec(), saved.codec());
+        requireCompatible(subject, current.classes(), saved.classes());
         DeliverySettings wanted = saved.deliveries();
         DeliverySettings result = target.totalSize() > 0
                 ? current.deliveries()
                 : current.deliveries().orElse(wanted.withDeadLetters(null));
-        compare(what, "capacity", bound(current), bound(saved));
+        compare(subject, "capacity", bound(current), bound(saved));
         compare(
-                what,
+                subject,
                 "full.policy",
-                JsonLinesWriter.policy(current.fullPolicy()),
-                JsonLinesWriter.policy(saved.fullPolicy()));
-        compare(what, "max.deliveries", maxDeliveries(result), maxDeliveries(wanted));
-        compare(what, "element.ttl", result.elementTtl(), wanted.elementTtl());
-        compare(what, "capacity.bytes", result.capacityBytes(), wanted.capacityBytes());
-        compare(what, "strict order", Objects.equals(result.strict(), true), Objects.equals(wanted.strict(), true));
+                SettingsCodec.policyName(current.fullPolicy()),
+                SettingsCodec.policyName(saved.fullPolicy()));
+        compare(subject, "max.deliveries", maxDeliveries(result), maxDeliveries(wanted));
+        compare(subject, "element.ttl", result.elementTtl(), wanted.elementTtl());
+        compare(subject, "capacity.bytes", result.capacityBytes(), wanted.capacityBytes());
+        compare(subject, "strict order", Objects.equals(result.strict(), true), Objects.equals(wanted.strict(), true));
         if (wanted.deadLetters() != null) {
-            compare(what, "dead-letter queue", target.deadLetters(), wanted.deadLetters());
+            compare(subject, "dead-letter queue", target.deadLetters(), wanted.deadLetters());
         }
         return new CatalogAction.CreateQueue(new QueueSettings(
                 current.name(), current.codec(), saved.classes(), current.capacity(), current.fullPolicy(), result));
@@ -75,13 +75,13 @@ final class TargetSettings {
     /** The action that creates or completes the target map. */
     Action define(ContentSink.Map map, @Nullable MapState target) {
         MapSettings saved = map.settings();
-        String what = "map " + saved.name();
-        checkLevel(what, saved.valueCodec(), map.level());
-        checkLevel(what, saved.keyCodec(), map.level());
+        String subject = "map " + saved.name();
+        checkLevel(subject, saved.valueCodec(), map.level());
+        checkLevel(subject, saved.keyCodec(), map.level());
         int keyLevel = target == null ? FeatureLevel.ofKeys(clusterLevel) : target.keyLevel();
         if (!hasSameFormat(saved.keyCodec(), keyLevel, map.keyLevel())) {
             throw new IllegalArgumentException(
-                    what + " would not find its entries: its keys are encoded for feature level "
+                    subject + " would not find its entries: its keys are encoded for feature level "
                             + map.keyLevel() + ", but the target map uses level " + keyLevel
                             + ". Create a new cluster from the backup with bin/ngrid-restore, or copy the entries in a program");
         }
@@ -91,41 +91,41 @@ final class TargetSettings {
                     : new CatalogAction.DefineMap(saved, false);
         }
         MapSettings current = target.settings();
-        requireCompatible(what, "codec of its keys", current.keyCodec(), saved.keyCodec());
-        requireCompatible(what, "codec of its values", current.valueCodec(), saved.valueCodec());
-        requireCompatible(what, current.keyClasses(), saved.keyClasses());
-        requireCompatible(what, current.valueClasses(), saved.valueClasses());
+        requireCompatible(subject, "codec of its keys", current.keyCodec(), saved.keyCodec());
+        requireCompatible(subject, "codec of its values", current.valueCodec(), saved.valueCodec());
+        requireCompatible(subject, current.keyClasses(), saved.keyClasses());
+        requireCompatible(subject, current.valueClasses(), saved.valueClasses());
         Duration ttl = target.size() > 0 || current.ttl() != null ? current.ttl() : saved.ttl();
-        compare(what, "ttl", ttl, saved.ttl());
+        compare(subject, "ttl", ttl, saved.ttl());
         return new CatalogAction.CreateMap(saved.withTtl(ttl));
     }
 
-    private void compare(String what, String setting, @Nullable Object current, @Nullable Object saved) {
+    private void compare(String subject, String setting, @Nullable Object current, @Nullable Object saved) {
         if (!Objects.equals(current, saved)) {
-            notes.accept(what + " keeps its " + setting + " = " + Objects.toString(current, "none") + " (source: "
+            notes.accept(subject + " keeps its " + setting + " = " + Objects.toString(current, "none") + " (source: "
                     + Objects.toString(saved, "none") + ")");
         }
     }
 
-    private static void requireCompatible(String what, String setting, String existing, String saved) {
+    private static void requireCompatible(String subject, String setting, String existing, String saved) {
         if (!existing.equals(saved)) {
-            throw new IllegalArgumentException(what + " has a different " + setting + " in this cluster, " + existing
+            throw new IllegalArgumentException(subject + " has a different " + setting + " in this cluster, " + existing
                     + " instead of " + saved + ": choose another name, or delete it first");
         }
     }
 
     /** Encoded objects refer to a class by its position, so one list must be a prefix of the other. */
-    private static void requireCompatible(String what, List<String> existing, List<String> saved) {
+    private static void requireCompatible(String subject, List<String> existing, List<String> saved) {
         int both = Math.min(existing.size(), saved.size());
         if (!existing.subList(0, both).equals(saved.subList(0, both))) {
-            throw new IllegalArgumentException(what + " has different classes in this cluster, " + existing
+            throw new IllegalArgumentException(subject + " has different classes in this cluster, " + existing
                     + " instead of " + saved + ": choose another name, or delete it first");
         }
     }
 
-    private void checkLevel(String what, String codec, int level) {
+    private void checkLevel(String subject, String codec, int level) {
         if (!isPlain(codec) && level > clusterLevel) {
-            throw new IllegalArgumentException(what + " needs feature level " + level + ", and the cluster is at "
+            throw new IllegalArgumentException(subject + " needs feature level " + level + ", and the cluster is at "
                     + clusterLevel + ": see ngrid:upgrade");
         }
     }

@@ -2,6 +2,7 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
+import io.ngrid.api.DeliveryId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
 import io.ngrid.node.command.Action;
@@ -68,7 +69,7 @@ public final class AtomicSteps {
 
         private static Action step(AtomicPart part) {
             if (part instanceof AtomicPart.Ack ack) {
-                io.ngrid.api.DeliveryId id = ack.delivery();
+                DeliveryId id = ack.delivery();
                 return new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
             } else if (part instanceof AtomicPart.Offer offer) {
                 List<byte[]> bodies = List.of(offer.element());

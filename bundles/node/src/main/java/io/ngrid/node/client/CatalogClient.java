@@ -65,7 +65,7 @@ public final class CatalogClient {
     }
 
     private RecordedSettings recorded(boolean isMap, String name) {
-        return ClusterCalls.call(client, new RecordedSettings.Lookup(client, isMap, name)::current, timeoutNanos);
+        return ClusterCalls.call(client, 0, new RecordedSettings.Lookup(client, isMap, name)::current, timeoutNanos);
     }
 
     private static List<String> classes(List<String> recorded, List<String> requested) {
@@ -77,8 +77,11 @@ public final class CatalogClient {
         Failures.requireLevel(client, client.level(), "deliveries");
         GridClient.ReadResult read = ClusterCalls.read(client, new Query.Deliveries(queue), timeoutNanos);
         return Failures.expect(Answer.Deliveries.class, read).leases().stream()
-                .map(held -> new HeldElement(
-                        held.sequence(), held.node(), held.attempts(), Math.max(0, held.remainingNanos()) / 1_000_000))
+                .map(lease -> new HeldElement(
+                        lease.sequence(),
+                        lease.node(),
+                        lease.attempts(),
+                        Math.max(0, lease.remainingNanos()) / 1_000_000))
                 .toList();
     }
 

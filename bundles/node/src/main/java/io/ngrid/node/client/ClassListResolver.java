@@ -23,7 +23,7 @@ final class ClassListResolver {
 
     private final GridClient client;
     private final Action create;
-    private final RecordedSettings.Lookup lookup;
+    final RecordedSettings.Lookup lookup;
     private final List<String> codecNames;
     private final List<ClassList> lists = new ArrayList<>();
     private final boolean declared;

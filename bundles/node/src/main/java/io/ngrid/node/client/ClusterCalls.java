@@ -3,16 +3,21 @@ package io.ngrid.node.client;
 import io.ngrid.api.Codec;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
+import io.ngrid.node.client.GridClient.ReadResult;
+import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -33,12 +38,14 @@ public final class ClusterCalls {
     private final GridClient client;
     private final @Nullable CallbackExecutor callbacks;
     private final LazyCreation creation;
+    private final Query sizeQuery;
     private final long timeoutNanos;
 
     public ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.callbacks = client.callbacks();
         this.creation = new LazyCreation(client, create, timeoutNanos, codecs);
+        this.sizeQuery = creation.classes.lookup.sizeQuery();
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -46,26 +53,25 @@ public final class ClusterCalls {
      * The feature level at which the keys of this map are encoded. If this node has not applied the map yet, the first
      * call issues a read, which triggers the creation.
      */
-    public int keyLevel(String map) {
+    public int keyLevel() {
         if (creation.keyLevel() == GridClient.UNKNOWN) {
-            read(new Query.MapSize(map));
+            read(sizeQuery);
         }
         return creation.keyLevel();
     }
 
     /** The feature level at which elements and values are encoded. Blocks until this node has a cluster. */
-    public int level(Query probe) {
+    public int level() {
         if (client.level() == GridClient.UNKNOWN) {
-            read(probe);
+            read(sizeQuery);
         }
         return currentLevel();
     }
 
     /** Like {@link #level}, but interruptible. */
-    public int levelInterruptibly(Query probe) throws InterruptedException {
+    public int levelInterruptibly() throws InterruptedException {
         if (client.level() == GridClient.UNKNOWN) {
-            awaitInterruptibly(
-                    blocking(client, probe.bytes(), timeoutNanos, remaining -> client.read(probe, remaining)), 0);
+            awaitInterruptibly(blocking(client, 0, timeoutNanos, remaining -> client.read(sizeQuery, remaining)), 0);
         }
         return currentLevel();
     }
@@ -80,26 +86,14 @@ public final class ClusterCalls {
         return timeoutNanos;
     }
 
-    public <T extends @Nullable Object> Operation<GridClient.WriteResult, T> writeAsync(
-            Action action, Function<GridClient.WriteResult, T> mapping) {
-        return start(new Operation<>(
-                client,
-                action.bytes(),
-                timeoutNanos,
-                remaining -> client.write(action, remaining),
-                mapping,
-                callbacks));
-    }
-
-    <T extends @Nullable Object> Operation<GridClient.ReadResult, T> readAsync(
-            Query query, Function<GridClient.ReadResult, T> mapping) {
-        return start(new Operation<>(
-                client, query.bytes(), timeoutNanos, remaining -> client.read(query, remaining), mapping, callbacks));
+    public <T extends @Nullable Object> Operation<WriteResult, T> writeAsync(
+            Action action, Function<WriteResult, T> mapping) {
+        return start(writeOperation(client, action, timeoutNanos, mapping, callbacks));
     }
 
     /** A write that contains a key. It is sent once the feature level of the keys is known. */
-    public <T extends @Nullable Object> Operation<GridClient.WriteResult, T> writeAsync(
-            ByKeyLevel<Action> action, Function<GridClient.WriteResult, T> mapping) {
+    public <T extends @Nullable Object> Operation<WriteResult, T> writeAsync(
+            ByKeyLevel<Action> action, Function<WriteResult, T> mapping) {
         return start(new Operation<>(
                 client,
                 action.any().bytes(),
@@ -110,8 +104,8 @@ public final class ClusterCalls {
     }
 
     /** A read that contains a key. It is sent once the feature level of the keys is known. */
-    public <T extends @Nullable Object> Operation<GridClient.ReadResult, T> readAsync(
-            ByKeyLevel<Query> query, Function<GridClient.ReadResult, T> mapping) {
+    public <T extends @Nullable Object> Operation<ReadResult, T> readAsync(
+            ByKeyLevel<Query> query, Function<ReadResult, T> mapping) {
         return start(new Operation<>(
                 client,
                 query.any().bytes(),
@@ -129,11 +123,15 @@ public final class ClusterCalls {
     }
 
     /** Blocks until the write has a result or times out, ignoring interrupts. */
-    public GridClient.WriteResult write(Action action) {
+    public WriteResult write(Action action) {
         return write(action, timeoutNanos);
     }
 
-    public GridClient.WriteResult write(Action action, long nanos) {
+    public <T extends Result> T write(Class<T> type, Action action) {
+        return Failures.expect(type, write(action));
+    }
+
+    public WriteResult write(Action action, long nanos) {
         checkNotCallbackThread(client);
         return awaitUninterruptibly(
                 start(blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining))), nanos);
@@ -141,14 +139,8 @@ public final class ClusterCalls {
 
     /** An asynchronous write that does not create its queue or map first. */
     public static <T extends @Nullable Object> CompletableFuture<T> writeAsync(
-            GridClient client, Action action, long nanos, Function<GridClient.WriteResult, T> mapping) {
-        Operation<GridClient.WriteResult, T> operation = new Operation<>(
-                client,
-                action.bytes(),
-                nanos,
-                remaining -> client.write(action, remaining),
-                mapping,
-                client.callbacks());
+            GridClient client, Action action, long nanos, Function<WriteResult, T> mapping) {
+        Operation<WriteResult, T> operation = writeOperation(client, action, nanos, mapping, client.callbacks());
         if (operation.admit()) {
             operation.send(null);
         }
@@ -160,16 +152,14 @@ public final class ClusterCalls {
      * so neither the mapping nor a dependent stage may run application code: see {@link #callbackExecutor}.
      */
     public <T extends @Nullable Object> CompletableFuture<T> writeInternal(
-            Action action, Function<GridClient.WriteResult, T> mapping) {
-        return start(new Operation<>(
-                client, action.bytes(), timeoutNanos, remaining -> client.write(action, remaining), mapping, null));
+            Action action, Function<WriteResult, T> mapping) {
+        return start(writeOperation(client, action, timeoutNanos, mapping, null));
     }
 
     /** An internal write that does not create its queue or map first. */
     public static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
-            GridClient client, Action action, long nanos, Function<GridClient.WriteResult, T> mapping) {
-        Operation<GridClient.WriteResult, T> operation = new Operation<>(
-                client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, null);
+            GridClient client, Action action, long nanos, Function<WriteResult, T> mapping) {
+        Operation<WriteResult, T> operation = writeOperation(client, action, nanos, mapping, null);
         operation.send(null);
         return operation;
     }
@@ -181,89 +171,86 @@ public final class ClusterCalls {
         return executor == null ? Runnable::run : task -> executor.execute(caller, 0, task);
     }
 
-    /** Waits for a call that consists of several requests. */
-    static <T> T call(GridClient client, LongFunction<CompletableFuture<T>> request, long nanos) {
+    /** Waits for a call that does not create its queue or map first. */
+    static <T> T call(GridClient client, long bytes, LongFunction<CompletableFuture<T>> request, long nanos) {
         checkNotCallbackThread(client);
-        Operation<T, T> operation = blocking(client, 0, nanos, request);
+        Operation<T, T> operation = blocking(client, bytes, nanos, request);
         operation.send(null);
         return awaitUninterruptibly(operation, nanos);
     }
 
     /** Checks the class lists for a read that does not reach the cluster. */
     public void checkClassesLocally() {
-        creation.checkClassesLocally();
+        creation.classes.checkLocally();
     }
 
-    /** Creates the queue or map if necessary, for an atomic step, which does not. {@code probe} is any read of it. */
-    public void ensureCreated(Query probe) {
-        if (!creation.isRecordedLocally()) {
-            read(probe);
+    /** Creates the queue or map if necessary, for an atomic step, which does not. */
+    public void ensureCreated() {
+        if (!creation.classes.isRecordedLocally()) {
+            read(sizeQuery);
         }
     }
 
     /** A blocking write that does not create its queue or map first. */
-    public static GridClient.WriteResult write(GridClient client, Action action, long nanos) {
-        checkNotCallbackThread(client);
-        Operation<GridClient.WriteResult, GridClient.WriteResult> operation =
-                blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining));
-        operation.send(null);
-        return awaitUninterruptibly(operation, nanos);
+    public static WriteResult write(GridClient client, Action action, long nanos) {
+        return call(client, action.bytes(), remaining -> client.write(action, remaining), nanos);
     }
 
     /** A blocking read that does not create its queue or map first. */
-    public static GridClient.ReadResult read(GridClient client, Query query, long nanos) {
-        checkNotCallbackThread(client);
-        Operation<GridClient.ReadResult, GridClient.ReadResult> operation =
-                blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining));
-        operation.send(null);
-        return awaitUninterruptibly(operation, nanos);
+    public static ReadResult read(GridClient client, Query query, long nanos) {
+        return call(client, query.bytes(), remaining -> client.read(query, remaining), nanos);
     }
 
-    public GridClient.ReadResult read(Query query) {
+    public ReadResult read(Query query) {
         return read(query, timeoutNanos);
     }
 
-    public GridClient.ReadResult read(Query query, long nanos) {
+    public <T extends Answer> T read(Class<T> type, Query query) {
+        return Failures.expect(type, read(query));
+    }
+
+    /** The number of ready elements of the queue, or of entries of the map. */
+    public long size() {
+        return read(Answer.Count.class, sizeQuery).value();
+    }
+
+    /** An index that covers every write acknowledged before this call; 0 if the leader does not report it. */
+    public long commitIndex() {
+        return read(sizeQuery).index();
+    }
+
+    public ReadResult read(Query query, long nanos) {
         checkNotCallbackThread(client);
         return awaitUninterruptibly(
                 start(blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining))), nanos);
     }
 
-    public GridClient.WriteResult pollWaiting(QueueAction.Poll poll, long waitNanos) throws InterruptedException {
+    /** Blocks for a poll, receive or offer that waits up to {@code waitNanos} for an element or for free capacity [S5]. */
+    public WriteResult writeWaiting(Action action, long waitNanos) throws InterruptedException {
         return awaitInterruptibly(
-                blocking(
-                        client,
-                        poll.bytes(),
-                        timeoutNanos,
-                        remaining -> waitNanos > 0
-                                ? client.pollWaiting(poll, waitNanos, remaining)
-                                : client.write(poll, remaining)),
+                blocking(client, action.bytes(), timeoutNanos, remaining -> sendWaiting(action, waitNanos, remaining)),
                 waitNanos);
     }
 
-    public GridClient.WriteResult receiveWaiting(DeliveryAction.Receive receive, long waitNanos)
-            throws InterruptedException {
-        return awaitInterruptibly(
-                blocking(
-                        client,
-                        receive.bytes(),
-                        timeoutNanos,
-                        remaining -> waitNanos > 0
-                                ? client.receiveWaiting(receive, waitNanos, remaining)
-                                : client.write(receive, remaining)),
-                waitNanos);
+    private CompletableFuture<WriteResult> sendWaiting(Action action, long waitNanos, long nanos) {
+        if (waitNanos <= 0) {
+            return client.write(action, nanos);
+        } else if (action instanceof QueueAction.Poll poll) {
+            return client.pollWaiting(poll, waitNanos, nanos);
+        } else if (action instanceof QueueAction.Offer offer) {
+            return client.offerWaiting(offer, waitNanos, nanos);
+        }
+        return client.receiveWaiting((DeliveryAction.Receive) action, waitNanos, nanos);
     }
 
-    public GridClient.WriteResult offerWaiting(QueueAction.Offer offer, long waitNanos) throws InterruptedException {
-        return awaitInterruptibly(
-                blocking(
-                        client,
-                        offer.bytes(),
-                        timeoutNanos,
-                        remaining -> waitNanos > 0
-                                ? client.offerWaiting(offer, waitNanos, remaining)
-                                : client.write(offer, remaining)),
-                waitNanos);
+    private static <T extends @Nullable Object> Operation<WriteResult, T> writeOperation(
+            GridClient client,
+            Action action,
+            long nanos,
+            Function<WriteResult, T> mapping,
+            @Nullable CallbackExecutor callbacks) {
+        return new Operation<>(
+                client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, callbacks);
     }
 
     /** An operation whose caller blocks and processes the result on its own thread. */
@@ -338,7 +325,7 @@ public final class ClusterCalls {
 
     private static <T> T await(Operation<?, T> operation, long nanos) throws InterruptedException {
         try {
-            return operation.get(nanos + GRACE_NANOS, java.util.concurrent.TimeUnit.NANOSECONDS);
+            return operation.get(nanos + GRACE_NANOS, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException error) {
                 throw (RuntimeException) error.fillInStackTrace(); // show the caller's stack, not the event loop's

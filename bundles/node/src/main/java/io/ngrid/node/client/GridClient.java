@@ -8,6 +8,8 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +70,10 @@ public interface GridClient {
      *
      * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
      */
-    boolean hasCreated(Action creation);
+    default boolean hasCreated(Action creation) {
+        GridState state = state();
+        return state != null && state.hasCreated(creation);
+    }
 
     /** The state that this node has applied, or null before there is one. The cluster may be ahead of it. */
     @Nullable
@@ -81,7 +86,10 @@ public interface GridClient {
      * The index of the last applied entry that deleted a queue or map or changed its settings; 0 if there is none. A
      * change invalidates earlier results of {@link #hasCreated}.
      */
-    long changedIndex();
+    default long changedIndex() {
+        GridState state = state();
+        return state == null ? 0 : state.tombstones().changedIndex();
+    }
 
     /**
      * The feature level that this node has applied, or {@link #UNKNOWN} while it has no cluster. Every node can read
@@ -99,7 +107,11 @@ public interface GridClient {
      * The feature level at which the keys of a map are encoded, or {@link #UNKNOWN} if this node has not applied its
      * creation yet.
      */
-    int keyLevel(String map);
+    default int keyLevel(String map) {
+        GridState state = state();
+        MapState found = state == null ? null : state.map(map);
+        return found == null ? UNKNOWN : found.keyLevel();
+    }
 
     /**
      * The queue that receives an element if this attempt fails, according to the settings that this node has applied.
@@ -108,8 +120,11 @@ public interface GridClient {
      * @return the name of the dead-letter queue; null if the element will be redelivered, or this node does not know
      *     the queue yet
      */
-    @Nullable
-    String deadLettersAfter(String queue, int attempts);
+    default @Nullable String deadLettersAfter(String queue, int attempts) {
+        GridState state = state();
+        QueueState found = state == null ? null : state.queue(queue);
+        return found == null ? null : found.deadLettersAfter(attempts);
+    }
 
     /**
      * Tries to cancel a call without discarding its result. If the call is unsent, is only waiting, or is known not to
@@ -138,7 +153,16 @@ public interface GridClient {
     boolean onCallbackThread();
 
     /** The result of a write, with the bodies of the elements that it refers to. */
-    record WriteResult(Result result, List<byte[]> bodies) {}
+    record WriteResult(Result result, List<byte[]> bodies) {
+        /** The value of a {@link Result.Flag}. Throws if the write failed. */
+        public boolean flag() {
+            return Failures.expect(Result.Flag.class, this).value();
+        }
+
+        public boolean isUnknownName() {
+            return result instanceof Result.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME;
+        }
+    }
 
     /**
      * The result of a read, with the bodies of the elements that it refers to.
@@ -146,5 +170,14 @@ public interface GridClient {
      * @param index every write acknowledged anywhere before the read is at or below this index; 0 if the leader does
      *     not report it
      */
-    record ReadResult(Answer answer, List<byte[]> bodies, long index) {}
+    record ReadResult(Answer answer, List<byte[]> bodies, long index) {
+        /** The sequences in {@link Answer.Elements}. Throws if the read failed. */
+        public List<Long> sequences() {
+            return Failures.expect(Answer.Elements.class, this).sequences();
+        }
+
+        public boolean isUnknownName() {
+            return answer instanceof Answer.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME;
+        }
+    }
 }

@@ -5,6 +5,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
@@ -32,7 +33,7 @@ final class LazyCreation {
 
     private final GridClient client;
     private final Action create;
-    private final ClassListResolver classes;
+    final ClassListResolver classes;
     private final long timeoutNanos;
     private final ArrayDeque<Operation<?, ?>> queued = new ArrayDeque<>();
     private long queuedBytes;
@@ -72,15 +73,6 @@ final class LazyCreation {
         created = false;
     }
 
-    boolean isRecordedLocally() {
-        return classes.isRecordedLocally();
-    }
-
-    /** Checks the class lists for a read that does not reach the cluster. */
-    void checkClassesLocally() {
-        classes.checkLocally();
-    }
-
     /** Sends an operation, after the creation if one is needed. */
     void send(Operation<?, ?> operation) {
         if (created && (client.changedIndex() > checkedIndex || classes.conflictsLocally())) {
@@ -96,11 +88,11 @@ final class LazyCreation {
     /** Some queue or map, possibly this one, was deleted or had its settings changed. */
     private synchronized void revalidate() {
         checkedIndex = client.changedIndex();
-        created = isRecordedLocally();
+        created = classes.isRecordedLocally();
     }
 
     private synchronized boolean isCreatedLocally() {
-        if (!proposed && isRecordedLocally()) {
+        if (!proposed && classes.isRecordedLocally()) {
             created = true;
         }
         return created;
@@ -133,12 +125,8 @@ final class LazyCreation {
             operation.fail(new OverloadedException("not executed: " + MAX_QUEUED + " operations, or " + MAX_QUEUED_BYTES
                     + " bytes, are already waiting for their queue or map to be created"));
         } else if (propose) {
-            propose();
+            withClasses(this::propose);
         }
-    }
-
-    private void propose() {
-        withClasses(this::propose);
     }
 
     private void withClasses(Consumer<Action> next) {
@@ -154,24 +142,18 @@ final class LazyCreation {
     }
 
     private void propose(Action requested) {
+        Consumer<WriteResult> onConflict = response -> onSettingsConflict(requested, response);
         if (create.level() >= FeatureLevel.DELIVERIES) {
             // The feature level determines what may be sent. Any read makes this node learn it.
-            Query probe = create instanceof CatalogAction.CreateMap map
-                    ? new Query.MapSize(map.settings().name())
-                    : new Query.QueueSize(
-                            ((CatalogAction.CreateQueue) create).settings().name());
-            client.read(probe, timeoutNanos)
-                    .whenComplete((read, error) -> write(
-                            requested,
-                            withoutUnsupportedSettings(requested),
-                            response -> onSettingsConflict(requested, response)));
+            client.read(classes.lookup.sizeQuery(), timeoutNanos)
+                    .whenComplete((read, error) -> write(requested, withoutUnsupportedSettings(requested), onConflict));
         } else {
-            write(requested, requested, response -> onSettingsConflict(requested, response));
+            write(requested, requested, onConflict);
         }
     }
 
     /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
-    private void write(Action requested, Action proposal, Consumer<GridClient.WriteResult> onConflict) {
+    private void write(Action requested, Action proposal, Consumer<WriteResult> onConflict) {
         client.write(proposal, timeoutNanos).whenComplete((response, error) -> {
             if (error == null
                     && response.result() instanceof Result.Failed failed
@@ -204,7 +186,7 @@ final class LazyCreation {
         return new CatalogAction.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
 
-    private void onSettingsConflict(Action requested, GridClient.WriteResult response) {
+    private void onSettingsConflict(Action requested, WriteResult response) {
         if (requested instanceof CatalogAction.CreateQueue queue) {
             client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
                     .whenComplete((existing, unknown) -> adopt(queue.settings(), response, existing));
@@ -214,7 +196,7 @@ final class LazyCreation {
     }
 
     /** The cluster's capacity and full policy take precedence. A different codec or class list is an error. */
-    private void adopt(QueueSettings requested, GridClient.WriteResult conflict, GridClient.@Nullable ReadResult read) {
+    private void adopt(QueueSettings requested, WriteResult conflict, GridClient.@Nullable ReadResult read) {
         QueueSettings existing =
                 read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : requested;
         QueueSettings adopted = new QueueSettings(
@@ -249,13 +231,11 @@ final class LazyCreation {
                 response -> onResult(response, null));
     }
 
-    private void onResult(GridClient.@Nullable WriteResult response, @Nullable Throwable error) {
+    private void onResult(@Nullable WriteResult response, @Nullable Throwable error) {
         if (error != null || response == null) {
             fail(() -> Failures.notCreated(error));
         } else if (response.result() instanceof Result.Failed failed) {
-            fail(() -> failed.reason() == Result.Reason.OTHER_SETTINGS
-                    ? new ConfigurationException(failed.message())
-                    : Failures.exception(failed.reason(), failed.message()));
+            fail(() -> Failures.exception(failed.reason(), failed.message()));
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
             sendQueued();

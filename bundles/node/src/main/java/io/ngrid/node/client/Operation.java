@@ -2,6 +2,7 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.node.client.GridClient.ReadResult;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.callback.CallbackExecutor;
@@ -115,7 +116,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     private void deliver(R answer) {
         if (callbacks == null) {
             map(answer);
-        } else if (answer instanceof GridClient.ReadResult && callbacks.shouldShed(caller)) {
+        } else if (answer instanceof ReadResult && callbacks.shouldShed(caller)) {
             detach();
             fail(callbacks.overloaded());
         } else {
@@ -128,7 +129,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
             return sizeOf(
                     response.bodies(), response.result() instanceof Result.Previous previous ? previous.value() : null);
         }
-        GridClient.ReadResult read = (GridClient.ReadResult) answer;
+        ReadResult read = (ReadResult) answer;
         return sizeOf(read.bodies(), read.answer() instanceof Answer.Value found ? found.value() : null);
     }
 
@@ -180,11 +181,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     }
 
     private static boolean isUnknownName(Object answer) {
-        return (answer instanceof GridClient.WriteResult response
-                        && response.result() instanceof Result.Failed failed
-                        && failed.reason() == Result.Reason.UNKNOWN_NAME)
-                || (answer instanceof GridClient.ReadResult read
-                        && read.answer() instanceof Answer.Failed failedRead
-                        && failedRead.reason() == Result.Reason.UNKNOWN_NAME);
+        return (answer instanceof GridClient.WriteResult write && write.isUnknownName())
+                || (answer instanceof ReadResult read && read.isUnknownName());
     }
 }

@@ -3,9 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
-import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
@@ -31,6 +29,11 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
             return in(client.state());
         }
 
+        /** The cheapest read of the queue or map. */
+        Query sizeQuery() {
+            return isMap ? new Query.MapSize(name) : new Query.QueueSize(name);
+        }
+
         /** A value that is cheap to get, and is replaced whenever the local settings change. */
         @Nullable
         Object version() {
@@ -39,10 +42,10 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
                 return null;
             }
             if (isMap) {
-                MapState map = state.maps().get(name).getOrNull();
+                MapState map = state.map(name);
                 return map == null ? null : map.settings();
             }
-            QueueState queue = state.queues().get(name).getOrNull();
+            QueueState queue = state.queue(name);
             return queue == null ? null : queue.settings();
         }
 
@@ -58,8 +61,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
 
         @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to result
         private void read(CompletableFuture<RecordedSettings> result, long firstIndex, long deadline) {
-            Query query = isMap ? new Query.MapSize(name) : new Query.QueueSize(name);
-            client.read(query, Math.max(1, deadline - System.nanoTime())).whenComplete((read, error) -> {
+            client.read(sizeQuery(), Math.max(1, deadline - System.nanoTime())).whenComplete((read, error) -> {
                 if (error != null) {
                     result.completeExceptionally(error);
                     return;
@@ -67,7 +69,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
                 long index = Math.min(firstIndex, read.index());
                 GridState state = client.state();
                 RecordedSettings found = in(state);
-                if (read.answer() instanceof Answer.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME) {
+                if (read.isUnknownName()) {
                     result.complete(in(null));
                 } else if (state != null && state.appliedIndex() >= index && found.exists()) {
                     result.complete(found);

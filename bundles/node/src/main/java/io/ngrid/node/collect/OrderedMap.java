@@ -1,5 +1,6 @@
 package io.ngrid.node.collect;
 
+import io.vavr.collection.Vector;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -25,8 +26,8 @@ public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Ma
     }
 
     @SuppressWarnings("unchecked")
-    public // an empty map has no keys or values
-    static <K extends Comparable<K>, V> OrderedMap<K, V> empty() {
+    // an empty map has no keys or values
+    public static <K extends Comparable<K>, V> OrderedMap<K, V> empty() {
         return (OrderedMap<K, V>) EMPTY;
     }
 
@@ -168,11 +169,7 @@ public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Ma
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("{");
-        for (Map.Entry<K, V> entry : this) {
-            text.append(text.length() > 1 ? ", " : "").append(entry);
-        }
-        return text.append('}').toString();
+        return Vector.ofAll(this).mkString("{", ", ", "}");
     }
 
     private static final class Node<K extends Comparable<K>, V> implements Map.Entry<K, V> {

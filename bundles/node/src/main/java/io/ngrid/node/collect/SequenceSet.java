@@ -1,7 +1,6 @@
 package io.ngrid.node.collect;
 
 import io.ngrid.node.collect.SequenceTree.Node;
-import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,11 +98,6 @@ public record SequenceSet(SequenceTree<Long> lengths) {
             changed = changed.with(first + count, end - first - count);
         }
         return new SequenceSet(changed);
-    }
-
-    /** Iterates over the runs that begin at or above a sequence. */
-    public Iterator<Node<Long>> from(long sequence) {
-        return lengths.from(sequence);
     }
 
     private static Node<Long> found(@Nullable Node<Long> run) {

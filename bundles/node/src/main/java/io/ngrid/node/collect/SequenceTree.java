@@ -1,5 +1,6 @@
 package io.ngrid.node.collect;
 
+import io.vavr.collection.Vector;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -38,8 +39,8 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         this.size = size;
     }
 
-    public static <V> SequenceTree<V> empty(Aggregator<V> measure) {
-        return new SequenceTree<>(measure, null, 0);
+    public static <V> SequenceTree<V> empty(Aggregator<V> aggregator) {
+        return new SequenceTree<>(aggregator, null, 0);
     }
 
     public int size() {
@@ -213,14 +214,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("{");
-        for (Node<V> node : this) {
-            text.append(text.length() > 1 ? ", " : "")
-                    .append(node.key)
-                    .append('=')
-                    .append(node.value);
-        }
-        return text.append('}').toString();
+        return Vector.ofAll(this).map(node -> node.key + "=" + node.value).mkString("{", ", ", "}");
     }
 
     /** An entry and the root of a subtree. */

@@ -1,7 +1,6 @@
 package io.ngrid.node.command;
 
 import io.ngrid.spi.FeatureLevel;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class ActionCodec {
     private static final boolean BATCHABLE = true;
     private static final boolean ALONE = false;
+    private static final MapAction.Condition[] CONDITIONS = MapAction.Condition.values();
 
     /** The stored code of each action, its minimum feature level, and whether it may share an entry with other operations. */
     public enum Opcode {
@@ -96,7 +96,13 @@ public final class ActionCodec {
             case OFFER -> new QueueAction.Offer(in.string(), in.arrays());
             case POLL -> new QueueAction.Poll(in.string(), in.integer());
             case CLEAR -> new QueueAction.Clear(in.string());
-            case PUT -> new MapAction.Put(in.string(), in.bytes(), in.bytes(), condition(in.u8()), in.varint());
+            case PUT ->
+                new MapAction.Put(
+                        in.string(),
+                        in.bytes(),
+                        in.bytes(),
+                        in.constant("condition", CONDITIONS, ActionCodec::conditionCode),
+                        in.varint());
             case PUT_ALL -> new MapAction.PutAll(in.string(), in.arrays(), in.arrays());
             case REMOVE -> new MapAction.Remove(in.string(), in.bytes(), in.bool() ? in.varint() : null);
             case CLEAR_MAP -> new MapAction.ClearMap(in.string());
@@ -124,7 +130,9 @@ public final class ActionCodec {
             case ADD_DEAD_LETTERS -> new DeliveryAction.AddDeadLetters(in.string(), in.arrays(), in.string());
             case PUT_WITH_TTL -> putWithTtl(in);
             case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));
-            case ATOMICALLY -> new CompositeAction.Atomically(conditions(in), steps(in));
+            case ATOMICALLY ->
+                new CompositeAction.Atomically(
+                        in.list(count(in), ActionCodec::condition), in.list(count(in), step -> part(step, false)));
         };
     }
 
@@ -143,16 +151,6 @@ public final class ActionCodec {
         };
     }
 
-    private static MapAction.Condition condition(int code) {
-        return switch (code) {
-            case 1 -> MapAction.Condition.ALWAYS;
-            case 2 -> MapAction.Condition.ABSENT;
-            case 3 -> MapAction.Condition.PRESENT;
-            case 4 -> MapAction.Condition.VERSION;
-            default -> throw new IllegalArgumentException("unknown condition code " + code);
-        };
-    }
-
     private static Action putWithTtl(ByteReader in) {
         long ttlNanos = in.varint();
         Opcode opcode = opcode(in);
@@ -166,22 +164,8 @@ public final class ActionCodec {
         return new DeliveryRef(in.string(), in.varint(), in.varint(), in.varint());
     }
 
-    private static List<CompositeAction.Condition> conditions(ByteReader in) {
-        int count = count(in);
-        List<CompositeAction.Condition> conditions = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            conditions.add(new CompositeAction.Condition(in.string(), in.bytes(), in.varint()));
-        }
-        return conditions;
-    }
-
-    private static List<Action> steps(ByteReader in) {
-        int count = count(in);
-        List<Action> steps = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            steps.add(part(in, false));
-        }
-        return steps;
+    private static CompositeAction.Condition condition(ByteReader in) {
+        return new CompositeAction.Condition(in.string(), in.bytes(), in.varint());
     }
 
     private static int count(ByteReader in) {
@@ -211,10 +195,6 @@ public final class ActionCodec {
     private static <T> List<T> items(ByteReader in, Function<ByteReader, T> item) {
         int count = in.integer();
         RestoreAction.checkRange("number of restored items", count, 1, RestoreAction.MAX_ITEMS);
-        List<T> items = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            items.add(item.apply(in));
-        }
-        return items;
+        return in.list(count, item);
     }
 }

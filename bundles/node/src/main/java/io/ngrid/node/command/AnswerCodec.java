@@ -1,6 +1,5 @@
 package io.ngrid.node.command;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Binary encoding of an {@link Answer}. The codes are part of the wire format, so never reuse one. */
@@ -58,23 +57,12 @@ public final class AnswerCodec {
         deliveries.counts().write(out);
         out.varint(deliveries.oldestNanos());
         out.varint(deliveries.leases().size());
-        for (Answer.Lease held : deliveries.leases()) {
-            out.varint(held.sequence());
-            out.string(held.node());
-            out.varint(held.attempts());
-            out.varint(held.remainingNanos());
+        for (Answer.Lease lease : deliveries.leases()) {
+            out.varint(lease.sequence());
+            out.string(lease.node());
+            out.varint(lease.attempts());
+            out.varint(lease.remainingNanos());
         }
-    }
-
-    private static Answer.Deliveries deliveries(ByteReader in) {
-        String deadLetters = in.string();
-        QueueCounts counts = QueueCounts.read(in);
-        long oldest = in.varint();
-        List<Answer.Lease> held = new ArrayList<>();
-        for (long left = in.varint(); left > 0; left--) {
-            held.add(new Answer.Lease(in.varint(), in.string(), in.integer(), in.varint()));
-        }
-        return new Answer.Deliveries(deadLetters, counts, oldest, held);
     }
 
     private static void write(ByteWriter out, Answer.DeadLetters letters) {
@@ -86,14 +74,6 @@ public final class AnswerCodec {
             out.string(letter.node());
             out.varint(letter.ageNanos());
         }
-    }
-
-    private static Answer.DeadLetters letters(ByteReader in) {
-        List<Answer.DeadLetter> letters = new ArrayList<>();
-        for (long left = in.varint(); left > 0; left--) {
-            letters.add(new Answer.DeadLetter(in.varint(), in.integer(), in.string(), in.string(), in.varint()));
-        }
-        return new Answer.DeadLetters(letters);
     }
 
     /**
@@ -108,13 +88,23 @@ public final class AnswerCodec {
             case ELEMENTS -> new Answer.Elements(in.varint(), in.longs());
             case QUEUE -> new Answer.Queue(SettingsCodec.readQueue(in), in.varint());
             case QUEUE_WITH_DELIVERIES -> new Answer.Queue(SettingsCodec.readExtendedQueue(in), in.varint());
-            case DELIVERIES -> deliveries(in);
-            case LETTERS -> letters(in);
+            case DELIVERIES ->
+                new Answer.Deliveries(
+                        in.string(), QueueCounts.read(in), in.varint(), in.list(in.varint(), AnswerCodec::lease));
+            case LETTERS -> new Answer.DeadLetters(in.list(in.varint(), AnswerCodec::deadLetter));
             case VALUE -> new Answer.Value(in.optionalBytes(), in.varint());
             case PAGE -> page(in.arrays(), in.arrays(), in.longs());
             case FAILED -> new Answer.Failed(ResultCodec.reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown answer code " + code);
         };
+    }
+
+    private static Answer.Lease lease(ByteReader in) {
+        return new Answer.Lease(in.varint(), in.string(), in.integer(), in.varint());
+    }
+
+    private static Answer.DeadLetter deadLetter(ByteReader in) {
+        return new Answer.DeadLetter(in.varint(), in.integer(), in.string(), in.string(), in.varint());
     }
 
     private static Answer.Page page(List<byte[]> keys, List<byte[]> values, List<Long> versions) {

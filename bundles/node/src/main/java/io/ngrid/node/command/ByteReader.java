@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +37,10 @@ public final class ByteReader {
     }
 
     /** Reads the leading version byte of a format and checks it. */
-    public void version(String what, int expected) {
+    public void version(String format, int expected) {
         int version = u8();
         if (version != expected) {
-            throw new IllegalArgumentException(what + " has version " + version + ", expected " + expected);
+            throw new IllegalArgumentException(format + " has version " + version + ", expected " + expected);
         }
     }
 
@@ -151,12 +153,7 @@ public final class ByteReader {
     }
 
     public List<String> strings() {
-        int count = length(ByteWriter.MAX_COUNT);
-        List<String> values = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            values.add(string());
-        }
-        return values;
+        return list(length(ByteWriter.MAX_COUNT), ByteReader::string);
     }
 
     public List<byte[]> arrays() {
@@ -166,6 +163,26 @@ public final class ByteReader {
             values.add(bytes());
         }
         return values;
+    }
+
+    /** Reads {@code count} items, each of which takes at least one byte. */
+    public <T> List<T> list(long count, Function<ByteReader, T> item) {
+        List<T> items = new ArrayList<>((int) Math.max(0, Math.min(count, remaining())));
+        for (long i = 0; i < count; i++) {
+            items.add(item.apply(this));
+        }
+        return items;
+    }
+
+    /** Reads a one-byte code and returns the constant that has it. */
+    public <T> T constant(String kind, T[] constants, ToIntFunction<T> codeOf) {
+        int code = u8();
+        for (T constant : constants) {
+            if (codeOf.applyAsInt(constant) == code) {
+                return constant;
+            }
+        }
+        throw new IllegalArgumentException("unknown " + kind + " code " + code);
     }
 
     /** Reads one or more bodies without copying them. */

@@ -1,7 +1,6 @@
 package io.ngrid.node.command;
 
 import io.ngrid.spi.FeatureLevel;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +88,8 @@ public final class CommandCodec {
                     "a batch needs feature level " + FeatureLevel.BATCHES + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch) {
             for (Command.Step step : batch.steps()) {
-                if (step instanceof Command.Single one) {
-                    check(one.action(), level);
+                if (step instanceof Command.Single single) {
+                    check(single.action(), level);
                 }
             }
         }
@@ -174,23 +173,19 @@ public final class CommandCodec {
         if (count < 1 || count > in.remaining()) {
             throw new IllegalArgumentException("a batch of " + count + " steps");
         }
-        List<Command.Step> steps = new ArrayList<>((int) count);
-        for (int i = 0; i < count; i++) {
-            steps.add(step(in));
-        }
-        return steps;
+        return in.list(count, CommandCodec::step);
     }
 
     private static Command.Step step(ByteReader in) {
         int code = in.u8();
         return switch (code) {
             case OFFERS -> new Command.Offers(in.string(), in.elements());
-            case SINGLE -> one(ActionCodec.read(in));
+            case SINGLE -> single(ActionCodec.read(in));
             default -> throw new IllegalArgumentException("unknown batch step code " + code);
         };
     }
 
-    private static Command.Step one(Action action) {
+    private static Command.Step single(Action action) {
         if (!action.isBatchable()) {
             throw new IllegalArgumentException(action.getClass().getSimpleName() + " cannot be batched");
         }

@@ -14,20 +14,30 @@ public sealed interface Query {
         return this instanceof Deliveries || this instanceof DeadLetters;
     }
 
+    /** A read of one queue. */
+    sealed interface OnQueue extends Query {
+        String queue();
+    }
+
+    /** A read of one map. */
+    sealed interface OnMap extends Query {
+        String map();
+    }
+
     /** The number of ready elements, as an {@link Answer.Count}. */
-    record QueueSize(String queue) implements Query {}
+    record QueueSize(String queue) implements OnQueue {}
 
     /** Up to {@code max} elements at an offset from the head, without removing them, as {@link Answer.Elements}. */
-    record Browse(String queue, long offset, int max) implements Query {}
+    record Browse(String queue, long offset, int max) implements OnQueue {}
 
     /** Up to {@code max} elements starting at a sequence, as {@link Answer.Elements}. Used by iterators. */
-    record BrowseFrom(String queue, long sequence, int max) implements Query {}
+    record BrowseFrom(String queue, long sequence, int max) implements OnQueue {}
 
     /** The settings and size of a queue, as an {@link Answer.Queue}. */
-    record QueueInfo(String queue) implements Query {}
+    record QueueInfo(String queue) implements OnQueue {}
 
     /** The delivery statistics of a queue, as {@link Answer.Deliveries}. Requires feature level 4. */
-    record Deliveries(String queue) implements Query {}
+    record Deliveries(String queue) implements OnQueue {}
 
     /**
      * The metadata of up to {@code max} dead letters starting at a sequence, as {@link Answer.DeadLetters}. Requires
@@ -35,10 +45,10 @@ public sealed interface Query {
      *
      * @param queue name of the dead-letter queue
      */
-    record DeadLetters(String queue, long sequence, int max) implements Query {}
+    record DeadLetters(String queue, long sequence, int max) implements OnQueue {}
 
     /** The value of a key, as an {@link Answer.Value}. */
-    record Get(String map, byte[] key) implements Query {
+    record Get(String map, byte[] key) implements OnMap {
         @Override
         public long bytes() {
             return key.length;
@@ -46,14 +56,14 @@ public sealed interface Query {
     }
 
     /** The number of entries, as an {@link Answer.Count}. */
-    record MapSize(String map) implements Query {}
+    record MapSize(String map) implements OnMap {}
 
     /**
      * Up to {@code max} entries ordered by key bytes, as an {@link Answer.Page}.
      *
      * @param after last key of the previous page, or null for the first page
      */
-    record MapPage(String map, byte @Nullable [] after, int max) implements Query {
+    record MapPage(String map, byte @Nullable [] after, int max) implements OnMap {
         @Override
         public long bytes() {
             return after == null ? 0 : after.length;

@@ -76,7 +76,8 @@ public final class ResultCodec {
             case RECEIVED -> received(in);
             case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());
             case COUNT -> new Result.Count(in.varint());
-            case STEP -> new Result.Step(verdict(in.u8()), in.integer());
+            case STEP ->
+                new Result.Step(in.constant("verdict", Result.Verdict.values(), Result.Verdict::code), in.integer());
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };
@@ -91,22 +92,7 @@ public final class ResultCodec {
         return read;
     }
 
-    private static Result.Verdict verdict(int code) {
-        for (Result.Verdict verdict : Result.Verdict.values()) {
-            if (verdict.code() == code) {
-                return verdict;
-            }
-        }
-        throw new IllegalArgumentException("unknown verdict code " + code);
-    }
-
     static Result.Reason reason(ByteReader in) {
-        int code = in.u8();
-        for (Result.Reason reason : Result.Reason.values()) {
-            if (reason.code() == code) {
-                return reason;
-            }
-        }
-        throw new IllegalArgumentException("unknown reason code " + code);
+        return in.constant("reason", Result.Reason.values(), Result.Reason::code);
     }
 }

@@ -9,7 +9,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import java.time.Duration;
-import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Binary encoding of settings and members. */
@@ -51,16 +51,7 @@ public final class SettingsCodec {
     }
 
     public static QueueSettings readQueue(ByteReader in) {
-        String name = in.string();
-        String codec = in.string();
-        List<String> classes = in.strings();
-        long capacity = in.varint();
-        FullPolicy policy = policy(in.u8());
-        try {
-            return new QueueSettings(name, codec, classes, capacity, policy);
-        } catch (ConfigurationException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        return validated(() -> new QueueSettings(in.string(), in.string(), in.strings(), in.varint(), policy(in.u8())));
     }
 
     /** Writes the extended format, which adds the delivery settings [U1]. */
@@ -81,16 +72,12 @@ public final class SettingsCodec {
         Long bytes = optional(in);
         Long strict = optional(in);
         String letters = in.optionalString();
-        try {
-            return settings.with(new DeliverySettings(
-                    maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries),
-                    ttl == null ? null : Duration.ofNanos(ttl),
-                    bytes,
-                    strict == null ? null : (Boolean) (strict != 0),
-                    letters));
-        } catch (ConfigurationException | ArithmeticException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        return validated(() -> settings.with(new DeliverySettings(
+                maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries),
+                ttl == null ? null : Duration.ofNanos(ttl),
+                bytes,
+                strict == null ? null : (Boolean) (strict != 0),
+                letters)));
     }
 
     private static @Nullable Long number(@Nullable Integer value) {
@@ -121,16 +108,7 @@ public final class SettingsCodec {
     }
 
     public static MapSettings readMap(ByteReader in) {
-        String name = in.string();
-        String keyCodec = in.string();
-        List<String> keyClasses = in.strings();
-        String valueCodec = in.string();
-        List<String> valueClasses = in.strings();
-        try {
-            return new MapSettings(name, keyCodec, keyClasses, valueCodec, valueClasses);
-        } catch (ConfigurationException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        return validated(() -> new MapSettings(in.string(), in.string(), in.strings(), in.string(), in.strings()));
     }
 
     /** Writes the extended format, which adds the TTL [U1]. */
@@ -142,11 +120,7 @@ public final class SettingsCodec {
     public static MapSettings readExtendedMap(ByteReader in) {
         MapSettings settings = readMap(in);
         Long ttl = optional(in);
-        try {
-            return settings.withTtl(ttl == null ? null : Duration.ofNanos(ttl));
-        } catch (ConfigurationException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        return validated(() -> settings.withTtl(ttl == null ? null : Duration.ofNanos(ttl)));
     }
 
     public static void write(ByteWriter out, Member member) {
@@ -155,11 +129,22 @@ public final class SettingsCodec {
     }
 
     public static Member readMember(ByteReader in) {
-        String node = in.string();
-        StorageId storage = new StorageId(in.uuid());
+        return validated(() -> new Member(new NodeId(in.string()), new StorageId(in.uuid())));
+    }
+
+    /** The spelling of a policy in messages and exports. */
+    public static String policyName(FullPolicy policy) {
+        return switch (policy) {
+            case REJECT -> "reject";
+            case DROP_OLDEST -> "drop-oldest";
+        };
+    }
+
+    /** Reports invalid values like any other malformed input. */
+    private static <T> T validated(Supplier<T> reader) {
         try {
-            return new Member(new NodeId(node), storage);
-        } catch (ConfigurationException e) {
+            return reader.get();
+        } catch (ConfigurationException | ArithmeticException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }

@@ -7,8 +7,9 @@ import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueryCodec;
 import io.ngrid.node.command.ResultCodec;
-import java.util.ArrayList;
+import io.ngrid.node.rpc.Response.RejectReason;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -83,11 +84,7 @@ public final class ClientCodec {
         if (count < 1 || count > MAX_JOINED) {
             throw new IllegalArgumentException("a message joins " + count + " bodies; allowed: 1 to " + MAX_JOINED);
         }
-        List<T> all = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            all.add(decoder.apply(in.bytes()));
-        }
-        return all;
+        return in.list(count, joined -> decoder.apply(joined.bytes()));
     }
 
     public static byte[] encode(Request request) {
@@ -125,9 +122,7 @@ public final class ClientCodec {
     private static void write(ByteWriter out, Request request) {
         out.u8(VERSION);
         if (request instanceof Request.Write write) {
-            out.u8(WRITE);
-            out.uuid(write.session());
-            out.varint(write.sequence());
+            writeHeader(out, WRITE, write.session(), write.sequence());
             out.varint(write.floor());
             out.longs(write.closed());
             out.bool(write.resent());
@@ -137,16 +132,12 @@ public final class ClientCodec {
             out.u8(BATCH);
             out.bytes(batch.payload());
         } else if (request instanceof Request.Read read) {
-            out.u8(READ);
-            out.uuid(read.session());
-            out.varint(read.read());
+            writeHeader(out, READ, read.session(), read.read());
             out.varint(read.after());
             out.varint(read.timeoutMillis());
             QueryCodec.write(out, read.query());
         } else if (request instanceof Request.Open open) {
-            out.u8(OPEN);
-            out.uuid(open.session());
-            out.varint(open.start());
+            writeHeader(out, OPEN, open.session(), open.start());
         } else if (request instanceof Request.Interest interest) {
             out.u8(INTEREST);
             out.string(interest.queue());
@@ -182,14 +173,14 @@ public final class ClientCodec {
             case SETTLED -> new Response.Settled(in.uuid(), in.varint());
             case GAP -> new Response.Gap(in.uuid(), in.varint(), in.varint());
             case SESSION_UNKNOWN -> new Response.SessionUnknown(in.uuid(), in.varint());
-            case NOT_EXECUTED -> new Response.NotExecuted(in.uuid(), in.varint(), rejectReason(in.u8()), in.string());
+            case NOT_EXECUTED -> new Response.NotExecuted(in.uuid(), in.varint(), rejectReason(in), in.string());
             case ANSWERED ->
                 new Response.Answered(
                         in.varint(), AnswerCodec.read(in), in.arrays(), in.remaining() > 0 ? in.varint() : 0);
-            case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in.u8()), in.string());
+            case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in), in.string());
             case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
             case WAKE -> new Response.Wake(in.string(), in.bool(), in.varint());
-            case RESULTS -> new Response.Results(in.uuid(), in.varint(), results(in));
+            case RESULTS -> new Response.Results(in.uuid(), in.varint(), in.list(in.varint(), ClientCodec::resultRun));
             default -> throw new IllegalArgumentException("unknown client response code " + code);
         };
     }
@@ -197,15 +188,11 @@ public final class ClientCodec {
     private static void write(ByteWriter out, Response response) {
         out.u8(VERSION);
         if (response instanceof Response.Executed executed) {
-            out.u8(EXECUTED);
-            out.uuid(executed.session());
-            out.varint(executed.sequence());
+            writeHeader(out, EXECUTED, executed.session(), executed.sequence());
             ResultCodec.write(out, executed.result());
             out.arrays(executed.bodies());
         } else if (response instanceof Response.Results results) {
-            out.u8(RESULTS);
-            out.uuid(results.session());
-            out.varint(results.first());
+            writeHeader(out, RESULTS, results.session(), results.first());
             out.varint(results.results().size());
             for (Outcome.Part part : results.results()) {
                 out.varint(part.count());
@@ -218,9 +205,7 @@ public final class ClientCodec {
             out.arrays(answered.bodies());
             out.varint(answered.index());
         } else if (response instanceof Response.Part part) {
-            out.u8(PART);
-            out.uuid(part.session());
-            out.varint(part.sequence());
+            writeHeader(out, PART, part.session(), part.sequence());
             out.varint(part.from());
             out.arrays(part.bodies());
         } else if (response instanceof Response.Wake wake) {
@@ -236,40 +221,26 @@ public final class ClientCodec {
         }
     }
 
-    private static List<Outcome.Part> results(ByteReader in) {
-        List<Outcome.Part> results = new ArrayList<>();
-        for (long left = in.varint(); left > 0; left--) {
-            int count = in.integer();
-            if (count < 1 || count > Request.MAX_WRITES_IN_FLIGHT) {
-                throw new IllegalArgumentException("invalid length of a run of results: " + count);
-            }
-            results.add(new Outcome.Part(count, new Outcome.Executed(ResultCodec.read(in))));
+    private static Outcome.Part resultRun(ByteReader in) {
+        int count = in.integer();
+        if (count < 1 || count > Request.MAX_WRITES_IN_FLIGHT) {
+            throw new IllegalArgumentException("invalid length of a run of results: " + count);
         }
-        return results;
+        return new Outcome.Part(count, new Outcome.Executed(ResultCodec.read(in)));
     }
 
     private static void writeUnexecuted(ByteWriter out, Response response) {
         if (response instanceof Response.ReadEmpty empty) {
-            out.u8(READ_EMPTY);
-            out.uuid(empty.session());
-            out.varint(empty.sequence());
+            writeHeader(out, READ_EMPTY, empty.session(), empty.sequence());
         } else if (response instanceof Response.Settled settled) {
-            out.u8(SETTLED);
-            out.uuid(settled.session());
-            out.varint(settled.sequence());
+            writeHeader(out, SETTLED, settled.session(), settled.sequence());
         } else if (response instanceof Response.Gap gap) {
-            out.u8(GAP);
-            out.uuid(gap.session());
-            out.varint(gap.sequence());
+            writeHeader(out, GAP, gap.session(), gap.sequence());
             out.varint(gap.from());
         } else if (response instanceof Response.SessionUnknown unknown) {
-            out.u8(SESSION_UNKNOWN);
-            out.uuid(unknown.session());
-            out.varint(unknown.sequence());
+            writeHeader(out, SESSION_UNKNOWN, unknown.session(), unknown.sequence());
         } else if (response instanceof Response.NotExecuted rejected) {
-            out.u8(NOT_EXECUTED);
-            out.uuid(rejected.session());
-            out.varint(rejected.sequence());
+            writeHeader(out, NOT_EXECUTED, rejected.session(), rejected.sequence());
             out.u8(rejected.reason().code());
             out.string(rejected.message());
         } else if (response instanceof Response.NotAnswered rejected) {
@@ -282,12 +253,14 @@ public final class ClientCodec {
         }
     }
 
-    private static Response.RejectReason rejectReason(int code) {
-        for (Response.RejectReason reason : Response.RejectReason.values()) {
-            if (reason.code() == code) {
-                return reason;
-            }
-        }
-        throw new IllegalArgumentException("unknown rejection code " + code);
+    /** Most messages begin with a session and a number in it, such as a sequence. */
+    private static void writeHeader(ByteWriter out, int code, UUID session, long number) {
+        out.u8(code);
+        out.uuid(session);
+        out.varint(number);
+    }
+
+    private static RejectReason rejectReason(ByteReader in) {
+        return in.constant("rejection", RejectReason.values(), RejectReason::code);
     }
 }

@@ -195,12 +195,12 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
         QueueState own = queue.deadLetters() == null ? null : execution.deadLetters(queue);
         QueueState named = execution.queue(delete.deadLetters());
-        boolean deleteNamed = named != null && named != queue && named != own && named.origin() == null;
+
         List<QueueState> all = new ArrayList<>(List.of(queue));
         if (own != null) {
             all.add(own);
         }
-        if (named != null && deleteNamed) {
+        if (named != null && named != queue && named != own && named.origin() == null) {
             all.add(named);
         }
         for (QueueState each : all) {

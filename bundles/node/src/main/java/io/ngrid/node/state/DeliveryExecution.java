@@ -21,6 +21,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     /** Upper bound on the elements that one receive returns. */
     static final int MAX_RECEIVE = 1_000;
 
+    // These reasons are stored in dead letters, so all releases must use the same text.
     private static final String LEASE_ENDED = "its lease ended, and nobody had acknowledged it";
     private static final String RETRY_EXPIRED = "element.ttl expired before the next attempt";
 
@@ -55,27 +56,26 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     @Override
     public Result execute(DeliveryAction.Receive action) {
         QueueState queue = execution.queue(action.queue());
-        return queue == null ? Execution.unknownQueue(action.queue()) : receive(queue, action, execution.caller());
-    }
-
-    private Result receive(QueueState queue, DeliveryAction.Receive receive, String node) {
-        if (!receive.isValid()) {
-            return Execution.invalid("a receive of " + receive.max() + " elements for " + receive.leaseNanos() + " ns");
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        if (!action.isValid()) {
+            return Execution.invalid("a receive of " + action.max() + " elements for " + action.leaseNanos() + " ns");
         }
         List<Long> sequences = new ArrayList<>();
         List<Long> attempts = new ArrayList<>();
         int redelivered = 0;
         QueueState after = queue;
         long receipt = queue.deliveries().totals().receipts() + 1;
-        long end = Deadlines.roundUp(now + receive.leaseNanos());
+        long end = Deadlines.roundUp(now + action.leaseNanos());
         long next = queue.isBlocked() ? Long.MAX_VALUE : queue.readyFrom(0);
-        while (next != Long.MAX_VALUE && sequences.size() < Math.min(receive.max(), MAX_RECEIVE)) {
+        while (next != Long.MAX_VALUE && sequences.size() < Math.min(action.max(), MAX_RECEIVE)) {
             DeliveryRecord before = after.deliveries().records().get(next);
             boolean alone = isDeliveredAlone(queue, before);
             if (alone && !sequences.isEmpty()) {
                 break;
             }
-            DeliveryRecord record = DeliveryRecord.inFlight(before, receipt, end, node);
+            DeliveryRecord record = DeliveryRecord.inFlight(before, receipt, end, execution.caller());
             after = after.taken(next, record);
             sequences.add(next);
             attempts.add((long) record.attempts());
@@ -254,11 +254,17 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     /** The new dead letters take sequences from the source queue, so that they can be redriven into it. */
-    private Result deadLetter(QueueState queue, DeliveryAction.AddDeadLetters action) {
-        if (action.bodies().isEmpty() || queue.deadLetters() == null) {
-            return action.bodies().isEmpty()
-                    ? Execution.invalid("an empty list of dead letters")
-                    : notASourceQueue(queue);
+    @Override
+    public Result execute(DeliveryAction.AddDeadLetters action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        if (action.bodies().isEmpty()) {
+            return Execution.invalid("an empty list of dead letters");
+        }
+        if (queue.deadLetters() == null) {
+            return notASourceQueue(queue);
         }
         int count = action.bodies().size();
         long first = queue.tail();
@@ -275,23 +281,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     @Override
-    public Result execute(DeliveryAction.AddDeadLetters action) {
-        QueueState queue = execution.queue(action.queue());
-        return queue == null ? Execution.unknownQueue(action.queue()) : deadLetter(queue, action);
-    }
-
-    @Override
     public Result execute(DeliveryAction.Redrive action) {
-        QueueState queue = execution.queue(action.queue());
-        return queue == null ? Execution.unknownQueue(action.queue()) : redrive(queue, action.max());
-    }
-
-    @Override
-    public Result execute(DeliveryAction.RedrivePage action) {
-        QueueState queue = execution.queue(action.queue());
-        return queue == null
-                ? Execution.unknownQueue(action.queue())
-                : redrive(queue, action.max(), action.from(), action.cutoff());
+        Result result = execute(new DeliveryAction.RedrivePage(action.queue(), action.max(), 0, Long.MAX_VALUE));
+        return result instanceof Result.Redriven page ? new Result.Count(page.count()) : result;
     }
 
     private static Result notASourceQueue(QueueState queue) {
@@ -301,24 +293,27 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                         + ": specify that queue instead");
     }
 
-    private Result redrive(QueueState queue, int max) {
-        Result result = redrive(queue, max, 0, Long.MAX_VALUE);
-        return result instanceof Result.Redriven page ? new Result.Count(page.count()) : result;
-    }
-
-    private Result redrive(QueueState queue, int max, long from, long cutoff) {
-        if (max < 1 || queue.deadLetters() == null) {
-            return max < 1 ? Execution.invalid("a redrive of " + max + " elements") : notASourceQueue(queue);
+    @Override
+    public Result execute(DeliveryAction.RedrivePage action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        if (action.max() < 1) {
+            return Execution.invalid("a redrive of " + action.max() + " elements");
+        }
+        if (queue.deadLetters() == null) {
+            return notASourceQueue(queue);
         }
         QueueState letters = execution.deadLetters(queue);
         QueueState after = queue;
         QueueState rest = letters;
         int count = 0;
-        long next = rest.readyFrom(from);
-        for (int seen = 0; next != Result.Redriven.END && count < max && seen < MAX_RECEIVE; seen++) {
+        long next = rest.readyFrom(action.from());
+        for (int seen = 0; next != Result.Redriven.END && count < action.max() && seen < MAX_RECEIVE; seen++) {
             DeliveryRecord record = rest.deliveries().records().get(next);
             DeliveryRecord.DeadLetter letter = record == null ? null : record.deadLetter();
-            if (letter == null || letter.time() <= cutoff) {
+            if (letter == null || letter.time() <= action.cutoff()) {
                 int size = letter == null ? 0 : letter.size();
                 if (!after.hasRoom(1, size)) {
                     next = Result.Redriven.END;
@@ -332,7 +327,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         }
         execution.store(letters, rest);
         execution.store(queue, after);
-        return new Result.Redriven(count, next, Math.min(cutoff, now));
+        return new Result.Redriven(count, next, Math.min(action.cutoff(), now));
     }
 
     // ---- deadlines

@@ -20,11 +20,11 @@ final class DeliveryQueries {
     static Answer.Deliveries deliveries(GridState state, QueueState queue) {
         String letters = queue.deadLetters();
         return new Answer.Deliveries(
-                letters == null ? "" : letters, state.counts(queue), state.oldestNanos(queue), held(state, queue));
+                letters == null ? "" : letters, state.counts(queue), state.oldestNanos(queue), leases(state, queue));
     }
 
     /** Scans only elements that have a record, and stops at the last one in flight. */
-    private static List<Answer.Lease> held(GridState state, QueueState queue) {
+    private static List<Answer.Lease> leases(GridState state, QueueState queue) {
         PriorityQueue<Answer.Lease> first = new PriorityQueue<>(
                 Comparator.comparingLong(Answer.Lease::remainingNanos).reversed());
         int left = queue.deliveries().held().inFlight();

@@ -262,13 +262,13 @@ final class Execution implements Action.Executor {
         return new Savepoint(queues, maps, expiry, used, bodies.size(), changes.size());
     }
 
-    void rollBack(Savepoint mark) {
-        queues = mark.queues();
-        maps = mark.maps();
-        expiry = mark.expiry();
-        used = mark.used();
-        bodies.subList(mark.bodies(), bodies.size()).clear();
-        changes.subList(mark.changes(), changes.size()).clear();
+    void rollBack(Savepoint savepoint) {
+        queues = savepoint.queues();
+        maps = savepoint.maps();
+        expiry = savepoint.expiry();
+        used = savepoint.used();
+        bodies.subList(savepoint.bodies(), bodies.size()).clear();
+        changes.subList(savepoint.changes(), changes.size()).clear();
     }
 
     // ---- sessions
@@ -461,7 +461,7 @@ final class Execution implements Action.Executor {
         return new Result.Failed(reason, message);
     }
 
-    static Result invalid(String what) {
-        return new Result.Failed(Reason.BAD_COMMAND, what);
+    static Result invalid(String message) {
+        return new Result.Failed(Reason.BAD_COMMAND, message);
     }
 }

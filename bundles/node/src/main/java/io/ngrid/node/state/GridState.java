@@ -2,7 +2,6 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.node.collect.ByteKey;
-import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
@@ -17,7 +16,6 @@ import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.StateView;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.EndedSession;
@@ -33,7 +31,10 @@ import io.ngrid.spi.Member;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.Map;
 import io.vavr.collection.TreeMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -177,6 +178,18 @@ public record GridState(
         return configuration == null ? FeatureLevel.FIRST : configuration.level();
     }
 
+    public @Nullable QueueState queue(String name) {
+        return queues.get(name).getOrNull();
+    }
+
+    public @Nullable MapState map(String name) {
+        return maps.get(name).getOrNull();
+    }
+
+    private @Nullable SessionState session(UUID id) {
+        return sessions.get(id).getOrNull();
+    }
+
     /**
      * Whether a creation would be a no-op. A true result remains valid until {@link Tombstones#changedIndex} increases,
      * because settings otherwise change only by the addition of classes.
@@ -185,11 +198,11 @@ public record GridState(
      */
     public boolean hasCreated(Action creation) {
         if (creation instanceof CatalogAction.CreateQueue queue) {
-            QueueState existing = queues.get(queue.settings().name()).getOrNull();
+            QueueState existing = queue(queue.settings().name());
             return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), queue.settings());
         }
         MapSettings requested = ((CatalogAction.CreateMap) creation).settings();
-        MapState existing = maps.get(requested.name()).getOrNull();
+        MapState existing = map(requested.name());
         return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), requested);
     }
 
@@ -222,13 +235,13 @@ public record GridState(
 
     /** Whether a sequence is below the floor, closed or executed. False for an unknown session. */
     public boolean isSettled(UUID session, long sequence) {
-        SessionState state = sessions.get(session).getOrNull();
+        SessionState state = session(session);
         return state != null && state.isSettled(sequence);
     }
 
     /** Whether the result of an executed operation is still stored [S3]. */
     public boolean hasResult(UUID session, long sequence) {
-        SessionState state = sessions.get(session).getOrNull();
+        SessionState state = session(session);
         return state != null && state.results().get(sequence) != null;
     }
 
@@ -243,19 +256,19 @@ public record GridState(
 
     /** The first sequence of a session that is neither executed nor closed; 1 if the session is not open. */
     public long firstUnsettled(UUID session) {
-        SessionState state = sessions.get(session).getOrNull();
+        SessionState state = session(session);
         return state == null ? 1 : state.next();
     }
 
     /** The owner of a session, or null if the session is not open. */
     public @Nullable Member sessionOwner(UUID session) {
-        SessionState state = sessions.get(session).getOrNull();
+        SessionState state = session(session);
         return state == null ? null : state.owner();
     }
 
     /** The owners of the open sessions, ordered by session ID. */
-    public java.util.SortedMap<UUID, Member> sessionOwners() {
-        java.util.SortedMap<UUID, Member> owners = new java.util.TreeMap<>();
+    public SortedMap<UUID, Member> sessionOwners() {
+        SortedMap<UUID, Member> owners = new java.util.TreeMap<>();
         sessions.forEach((id, session) -> owners.put(id, session.owner()));
         return owners;
     }
@@ -268,7 +281,7 @@ public record GridState(
     public LongPredicate liveBodies(long queue) {
         List<QueueState> existing =
                 queues.values().filter(q -> q.created() == queue).toJavaList(); // a queue and its dead-letter queue
-        java.util.Set<Long> polled = new java.util.HashSet<>();
+        Set<Long> polled = new HashSet<>();
         for (SessionState session : sessions.values()) {
             for (StoredResults.Run run : session.results().runs()) {
                 if (run.result() instanceof Result.Polled taken && taken.queue() == queue) {
@@ -307,7 +320,7 @@ public record GridState(
     /** The element counts of a queue, including its dead letters [Q20]. */
     public QueueCounts counts(QueueState queue) {
         String name = queue.deadLetters();
-        QueueState letters = name == null ? null : queues.get(name).getOrNull();
+        QueueState letters = name == null ? null : queue(name);
         DeliveryState.Held held = queue.deliveries().held();
         DeliveryState.Totals totals = queue.deliveries().totals();
         long dead = letters == null ? 0 : letters.totalSize();
@@ -332,8 +345,7 @@ public record GridState(
 
     /** The age of a queue's oldest element in nanoseconds of log time; 0 if the queue is empty. */
     public long oldestNanos(QueueState queue) {
-        SequenceTree.Node<DeliveryRecord> known = queue.deliveries().records().ceiling(0);
-        long oldest = Math.min(queue.readyFrom(0), known == null ? Long.MAX_VALUE : known.key);
+        long oldest = queue.lowestSequence();
         long offered = oldest == Long.MAX_VALUE
                 ? Long.MAX_VALUE
                 : queue.deliveries().offerTimes().offeredBy(oldest);
@@ -347,7 +359,7 @@ public record GridState(
      * @param index 0 for the whole content of the map
      */
     public List<MapChange> changesAfter(String map, long index) {
-        MapState existing = maps.get(map).getOrNull();
+        MapState existing = map(map);
         return existing == null || index >= appliedIndex
                 ? List.of()
                 : existing.changesAfter(index, level() >= FeatureLevel.DELIVERIES);
@@ -355,7 +367,7 @@ public record GridState(
 
     /** The number of elements that a poll could take; 0 if the queue does not exist. */
     public long readyCount(String queue) {
-        QueueState state = queues.get(queue).getOrNull();
+        QueueState state = queue(queue);
         return state == null ? 0 : state.available();
     }
 
@@ -377,7 +389,7 @@ public record GridState(
      * deleted, so that the offer proceeds and reports the error.
      */
     public boolean hasRoom(String queue, int count, long bytes) {
-        QueueState state = queues.get(queue).getOrNull();
+        QueueState state = queue(queue);
         return state == null || state.hasRoom(count, bytes);
     }
 
@@ -386,7 +398,7 @@ public record GridState(
      * always its capacity.
      */
     public long roomCount(String queue) {
-        QueueState state = queues.get(queue).getOrNull();
+        QueueState state = queue(queue);
         if (state == null) {
             return 0;
         }
@@ -409,13 +421,13 @@ public record GridState(
 
     @Override
     public boolean conditionHolds(MapAction.Put put) {
-        MapState map = maps.get(put.map()).getOrNull();
+        MapState map = map(put.map());
         return map != null && MapState.conditionHolds(put, map.entries().get(new ByteKey(put.key())));
     }
 
     @Override
     public long growth(String map, byte[] key, byte[] value) {
-        MapState target = maps.get(map).getOrNull();
+        MapState target = map(map);
         return target == null ? 0 : target.growth(key, value);
     }
 }

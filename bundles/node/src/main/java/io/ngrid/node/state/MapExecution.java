@@ -1,6 +1,5 @@
 package io.ngrid.node.state;
 
-import io.ngrid.api.MapSettings;
 import io.ngrid.node.collect.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
@@ -93,12 +92,10 @@ final class MapExecution implements MapAction.Handler {
     }
 
     private long deadline(MapState map, long ttlNanos) {
-        return ttlNanos == 0 ? deadline(map.settings()) : Deadlines.roundUp(now + ttlNanos);
-    }
-
-    /** The deadline of a value that is put now with the map's default TTL. */
-    private long deadline(MapSettings settings) {
-        Duration ttl = settings.ttl();
+        Duration ttl = map.settings().ttl();
+        if (ttlNanos != 0) {
+            return Deadlines.roundUp(now + ttlNanos);
+        }
         return ttl == null ? StoredValue.NO_DEADLINE : Deadlines.roundUp(now + ttl.toNanos());
     }
 
@@ -122,7 +119,7 @@ final class MapExecution implements MapAction.Handler {
                     after,
                     key,
                     after.entries().get(key),
-                    new StoredValue(all.values().get(i), index, deadline(map.settings())));
+                    new StoredValue(all.values().get(i), index, deadline(map, 0)));
         }
         return new Result.Done();
     }

@@ -26,49 +26,42 @@ final class QueryEvaluator {
     private QueryEvaluator() {}
 
     static Answer answer(GridState state, Query query) {
-        if (query instanceof Query.Get get) {
-            MapState map = state.maps().get(get.map()).getOrNull();
-            return map == null ? unknownMap(get.map()) : value(map, get.key());
-        } else if (query instanceof Query.QueueSize size) {
-            QueueState queue = state.queues().get(size.queue()).getOrNull();
-            return queue == null ? unknownQueue(size.queue()) : new Answer.Count(queue.size());
-        } else if (query instanceof Query.Browse browse) {
-            QueueState queue = state.queues().get(browse.queue()).getOrNull();
-            return queue == null ? unknownQueue(browse.queue()) : browse(queue, browse);
-        } else if (query instanceof Query.BrowseFrom browse) {
-            QueueState queue = state.queues().get(browse.queue()).getOrNull();
-            return queue == null ? unknownQueue(browse.queue()) : from(queue, browse.sequence(), browse.max());
-        } else if (query instanceof Query.QueueInfo info) {
-            QueueState queue = state.queues().get(info.queue()).getOrNull();
-            return queue == null ? unknownQueue(info.queue()) : new Answer.Queue(queue.settings(), queue.size());
-        } else if (query instanceof Query.MapSize size) {
-            MapState map = state.maps().get(size.map()).getOrNull();
+        if (query instanceof Query.OnMap onMap) {
+            MapState map = state.map(onMap.map());
             return map == null
-                    ? unknownMap(size.map())
-                    : new Answer.Count(map.entries().size());
+                    ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(onMap.map()))
+                    : answer(map, query);
         }
-        if (query instanceof Query.Deliveries deliveries) {
-            QueueState queue = state.queues().get(deliveries.queue()).getOrNull();
-            return queue == null ? unknownQueue(deliveries.queue()) : DeliveryQueries.deliveries(state, queue);
-        } else if (query instanceof Query.DeadLetters letters) {
-            QueueState queue = state.queues().get(letters.queue()).getOrNull();
-            return queue == null ? unknownQueue(letters.queue()) : DeliveryQueries.letters(state, queue, letters);
-        }
-        Query.MapPage page = (Query.MapPage) query;
-        MapState map = state.maps().get(page.map()).getOrNull();
-        return map == null ? unknownMap(page.map()) : page(map, page);
+        String name = ((Query.OnQueue) query).queue();
+        QueueState queue = state.queue(name);
+        return queue == null
+                ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(name))
+                : answer(state, queue, query);
     }
 
-    private static Answer value(MapState map, byte[] key) {
-        StoredValue value = map.entries().get(new ByteKey(key));
-        return value == null ? new Answer.Value(null, 0) : new Answer.Value(value.value(), value.version());
+    private static Answer answer(MapState map, Query query) {
+        if (query instanceof Query.Get get) {
+            StoredValue value = map.entries().get(new ByteKey(get.key()));
+            return value == null ? new Answer.Value(null, 0) : new Answer.Value(value.value(), value.version());
+        }
+        return query instanceof Query.MapSize ? new Answer.Count(map.size()) : page(map, (Query.MapPage) query);
     }
 
-    private static Answer browse(QueueState queue, Query.Browse browse) {
-        if (browse.offset() < 0) {
-            return invalid("an offset of " + browse.offset());
+    private static Answer answer(GridState state, QueueState queue, Query query) {
+        if (query instanceof Query.QueueSize) {
+            return new Answer.Count(queue.size());
+        } else if (query instanceof Query.Browse browse) {
+            return browse.offset() < 0
+                    ? invalid("an offset of " + browse.offset())
+                    : from(queue, queue.readyAt(browse.offset()), browse.max());
+        } else if (query instanceof Query.BrowseFrom browse) {
+            return from(queue, browse.sequence(), browse.max());
+        } else if (query instanceof Query.QueueInfo) {
+            return new Answer.Queue(queue.settings(), queue.size());
+        } else if (query instanceof Query.Deliveries) {
+            return DeliveryQueries.deliveries(state, queue);
         }
-        return from(queue, queue.readyAt(browse.offset()), browse.max());
+        return DeliveryQueries.letters(state, queue, (Query.DeadLetters) query);
     }
 
     private static Answer from(QueueState queue, long sequence, int max) {
@@ -99,15 +92,7 @@ final class QueryEvaluator {
         return new Answer.Page(keys, values, versions);
     }
 
-    private static Answer unknownQueue(String name) {
-        return new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(name));
-    }
-
-    private static Answer unknownMap(String name) {
-        return new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(name));
-    }
-
-    private static Answer invalid(String what) {
-        return new Answer.Failed(Reason.BAD_COMMAND, what);
+    private static Answer invalid(String message) {
+        return new Answer.Failed(Reason.BAD_COMMAND, message);
     }
 }

@@ -219,7 +219,7 @@ final class QueueExecution implements QueueAction.Handler {
         }
         List<Long> taken = queue.isBlocked() ? List.of() : queue.readyFrom(0, Math.min(max, MAX_POLL));
         if (!taken.isEmpty()) {
-            execution.store(queue, withoutLowest(queue, taken.size()).polled(taken.size()));
+            execution.store(queue, removeLowest(queue, taken.size(), false).polled(taken.size()));
         }
         return new Result.Polled(queue.created(), taken);
     }
@@ -256,22 +256,17 @@ final class QueueExecution implements QueueAction.Handler {
 
     /** Drops the lowest ready elements. Only the queue references them, so their bodies are released. */
     private QueueState drop(QueueState queue, long count) {
-        QueueState rest = queue;
-        for (long left = count; left > 0; ) {
-            long first = rest.readyFrom(0);
-            long length = Math.min(left, rest.runEnd(first) - first);
-            execution.release(queue, first, first + length - 1);
-            rest = rest.withoutReady(first, length);
-            left -= length;
-        }
-        return rest;
+        return removeLowest(queue, count, true);
     }
 
-    private static QueueState withoutLowest(QueueState queue, long count) {
+    private QueueState removeLowest(QueueState queue, long count, boolean releaseBodies) {
         QueueState rest = queue;
         for (long left = count; left > 0; ) {
             long first = rest.readyFrom(0);
             long length = Math.min(left, rest.runEnd(first) - first);
+            if (releaseBodies) {
+                execution.release(queue, first, first + length - 1);
+            }
             rest = rest.withoutReady(first, length);
             left -= length;
         }

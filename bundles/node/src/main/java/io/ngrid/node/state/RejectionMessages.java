@@ -29,8 +29,8 @@ final class RejectionMessages {
                 + (kind.equals("map") ? "Map" : "Queue") + "(...), or stop referring to it";
     }
 
-    static String notEmpty(String kind, String name, long size, String what) {
-        return kind + " " + truncate(name) + " has " + size + " " + what + ": force the deletion to discard them";
+    static String notEmpty(String kind, String name, long size, String unit) {
+        return kind + " " + truncate(name) + " has " + size + " " + unit + ": force the deletion to discard them";
     }
 
     static String truncate(String text) {

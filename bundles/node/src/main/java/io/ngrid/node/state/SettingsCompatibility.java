@@ -1,9 +1,9 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.DeliverySettings;
-import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.SettingsCodec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,45 +16,22 @@ final class SettingsCompatibility {
 
     /** Describes the first difference, or returns null. */
     static @Nullable String difference(QueueSettings existing, QueueSettings requested) {
-        String what = "queue " + existing.name();
-        String difference = difference(what, "codec", existing.codec(), requested.codec());
-        if (difference == null) {
-            difference = classes(what, "classes", existing.classes(), requested.classes());
-        }
-        if (difference == null) {
-            difference = difference(what, "capacity", existing.capacity(), requested.capacity());
-        }
-        if (difference == null) {
-            difference = difference(what, "full.policy", policy(existing.fullPolicy()), policy(requested.fullPolicy()));
-        }
-        return difference == null ? difference(what, existing.deliveries(), requested.deliveries()) : difference;
-    }
-
-    /** Only settings that both sides specify can differ. */
-    private static @Nullable String difference(String what, DeliverySettings existing, DeliverySettings requested) {
-        String difference = ifBothSet(what, "max.deliveries", existing.maxDeliveries(), requested.maxDeliveries());
-        if (difference == null) {
-            difference = ifBothSet(what, "element.ttl", existing.elementTtl(), requested.elementTtl());
-        }
-        if (difference == null) {
-            difference = ifBothSet(what, "capacity.bytes", existing.capacityBytes(), requested.capacityBytes());
-        }
-        return difference == null ? ifBothSet(what, "strict order", existing.strict(), requested.strict()) : difference;
-    }
-
-    private static @Nullable String ifBothSet(
-            String what, String setting, @Nullable Object existing, @Nullable Object requested) {
-        return existing == null || requested == null ? null : difference(what, setting, existing, requested);
-    }
-
-    /** The first request that specifies a setting determines it [Q21]. */
-    private static DeliverySettings merge(DeliverySettings existing, DeliverySettings requested) {
-        return new DeliverySettings(
-                existing.maxDeliveries() == null ? requested.maxDeliveries() : existing.maxDeliveries(),
-                existing.elementTtl() == null ? requested.elementTtl() : existing.elementTtl(),
-                existing.capacityBytes() == null ? requested.capacityBytes() : existing.capacityBytes(),
-                existing.strict() == null ? requested.strict() : existing.strict(),
-                existing.deadLetters() == null ? requested.deadLetters() : existing.deadLetters());
+        String subject = "queue " + existing.name();
+        DeliverySettings current = existing.deliveries();
+        DeliverySettings wanted = requested.deliveries();
+        return firstNonNull(
+                difference(subject, "codec", existing.codec(), requested.codec()),
+                classes(subject, "classes", existing.classes(), requested.classes()),
+                difference(subject, "capacity", existing.capacity(), requested.capacity()),
+                difference(
+                        subject,
+                        "full.policy",
+                        SettingsCodec.policyName(existing.fullPolicy()),
+                        SettingsCodec.policyName(requested.fullPolicy())),
+                difference(subject, "max.deliveries", current.maxDeliveries(), wanted.maxDeliveries()),
+                difference(subject, "element.ttl", current.elementTtl(), wanted.elementTtl()),
+                difference(subject, "capacity.bytes", current.capacityBytes(), wanted.capacityBytes()),
+                difference(subject, "strict order", current.strict(), wanted.strict()));
     }
 
     /**
@@ -62,18 +39,21 @@ final class SettingsCompatibility {
      * conflict.
      */
     static @Nullable String difference(MapSettings existing, MapSettings requested) {
-        String what = "map " + existing.name();
-        String difference = difference(what, "key.codec", existing.keyCodec(), requested.keyCodec());
-        if (difference == null) {
-            difference = classes(what, "key.classes", existing.keyClasses(), requested.keyClasses());
+        String subject = "map " + existing.name();
+        return firstNonNull(
+                difference(subject, "key.codec", existing.keyCodec(), requested.keyCodec()),
+                classes(subject, "key.classes", existing.keyClasses(), requested.keyClasses()),
+                difference(subject, "value.codec", existing.valueCodec(), requested.valueCodec()),
+                classes(subject, "value.classes", existing.valueClasses(), requested.valueClasses()));
+    }
+
+    private static @Nullable String firstNonNull(@Nullable String... differences) {
+        for (String difference : differences) {
+            if (difference != null) {
+                return difference;
+            }
         }
-        if (difference == null) {
-            difference = difference(what, "value.codec", existing.valueCodec(), requested.valueCodec());
-        }
-        if (difference == null) {
-            difference = classes(what, "value.classes", existing.valueClasses(), requested.valueClasses());
-        }
-        return difference;
+        return null;
     }
 
     /** Returns the reason why a queue cannot change to the requested settings, or null if it can. */
@@ -112,7 +92,7 @@ final class SettingsCompatibility {
                 && merge(existing, requested).equals(existing);
     }
 
-    /** Merges compatible settings. */
+    /** Merges compatible settings. The first request that specifies a setting determines it [Q21]. */
     static QueueSettings merge(QueueSettings existing, QueueSettings requested) {
         return new QueueSettings(
                 existing.name(),
@@ -120,7 +100,7 @@ final class SettingsCompatibility {
                 longer(existing.classes(), requested.classes()),
                 existing.capacity(),
                 existing.fullPolicy(),
-                merge(existing.deliveries(), requested.deliveries()));
+                existing.deliveries().orElse(requested.deliveries()));
     }
 
     static MapSettings merge(MapSettings existing, MapSettings requested) {
@@ -134,27 +114,22 @@ final class SettingsCompatibility {
     }
 
     private static @Nullable String classes(
-            String what, String setting, List<String> existing, List<String> requested) {
+            String subject, String setting, List<String> existing, List<String> requested) {
         for (int i = 0; i < Math.min(existing.size(), requested.size()); i++) {
             if (!existing.get(i).equals(requested.get(i))) {
-                return difference(what, setting + "[" + i + "]", existing.get(i), requested.get(i));
+                return difference(subject, setting + "[" + i + "]", existing.get(i), requested.get(i));
             }
         }
         return null;
     }
 
-    private static @Nullable String difference(String what, String setting, Object existing, Object requested) {
-        return existing.equals(requested)
+    /** Only a setting that both sides specify can differ. */
+    private static @Nullable String difference(
+            String subject, String setting, @Nullable Object existing, @Nullable Object requested) {
+        return existing == null || requested == null || existing.equals(requested)
                 ? null
-                : what + " exists with " + setting + " = " + RejectionMessages.truncate(existing.toString())
+                : subject + " exists with " + setting + " = " + RejectionMessages.truncate(existing.toString())
                         + ", but the request has " + RejectionMessages.truncate(requested.toString());
-    }
-
-    private static String policy(FullPolicy policy) {
-        return switch (policy) {
-            case REJECT -> "reject";
-            case DROP_OLDEST -> "drop-oldest";
-        };
     }
 
     private static List<String> longer(List<String> a, List<String> b) {

@@ -78,7 +78,7 @@ class ClassListsTest {
     }
 
     private <E> ClusterQueue<E> queue(QueueSettings settings, Codec<E> codec) {
-        return new ClusterQueue<>(settings, codec, grid.client, grid.timeoutNanos);
+        return new ClusterQueue<>(settings, codec, grid.client, grid.timeoutNanos, (worker, listener) -> {});
     }
 
     private <T> ClusterMap<T, T> map(Codec<T> keys, Codec<T> values) {
@@ -318,7 +318,7 @@ class ClassListsTest {
     void laggingNodeWaitsForTheListUntilTheTimeout() {
         queue(RIGHT).offer(DEBIT);
         grid.fakeLocalQueue(QueueSettings.of("other", "string"));
-        assertThatThrownBy(new ClusterQueue<>(QUEUE, SWAPPED, grid.client, 50_000_000)::poll)
+        assertThatThrownBy(new ClusterQueue<>(QUEUE, SWAPPED, grid.client, 50_000_000, (worker, listener) -> {})::poll)
                 .isInstanceOf(NotExecutedException.class);
         long reads = grid.count(Request.Read.class);
         CompletableFuture<Boolean> offer = queue(SWAPPED).offerAsync(DEBIT);

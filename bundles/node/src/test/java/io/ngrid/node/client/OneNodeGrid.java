@@ -116,11 +116,13 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     }
 
     public ClusterQueue<String> queue(String name, long capacity) {
-        return new ClusterQueue<>(settings(name, capacity), Codecs.string(), client, timeoutNanos);
+        return new ClusterQueue<>(
+                settings(name, capacity), Codecs.string(), client, timeoutNanos, (worker, listener) -> {});
     }
 
     public ClusterQueue<byte[]> bytesQueue(String name) {
-        return new ClusterQueue<>(QueueSettings.of(name, "bytes"), Codecs.bytes(), client, timeoutNanos);
+        return new ClusterQueue<>(
+                QueueSettings.of(name, "bytes"), Codecs.bytes(), client, timeoutNanos, (worker, listener) -> {});
     }
 
     public static QueueSettings settings(String name, long capacity) {

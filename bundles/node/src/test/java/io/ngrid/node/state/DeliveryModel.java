@@ -86,7 +86,9 @@ final class DeliveryModel {
     private boolean isBlocked(boolean dead) {
         return strict
                 && !dead
-                && elements.values().stream().anyMatch(element -> !element.dead && element.status.blocksStrictQueue());
+                && elements.values().stream()
+                        .anyMatch(element -> !element.dead
+                                && (element.status == Status.IN_FLIGHT || element.status == Status.RETURNED));
     }
 
     private long present() {

@@ -17,6 +17,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.command.SettingsCodec;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -178,7 +179,7 @@ public final class JsonLinesReader {
                 line.list("classes"),
                 line.number("capacity", Long.MAX_VALUE),
                 line.has("fullPolicy")
-                        ? line.choice("fullPolicy", FullPolicy.values(), JsonLinesWriter::policy)
+                        ? line.choice("fullPolicy", FullPolicy.values(), SettingsCodec::policyName)
                         : FullPolicy.REJECT,
                 deliveries);
         section = "queue " + settings.name();

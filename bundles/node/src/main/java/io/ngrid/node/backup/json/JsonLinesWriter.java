@@ -5,7 +5,6 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
-import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
@@ -14,6 +13,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.command.SettingsCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -83,7 +83,7 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("codec", settings.codec())
                 .put("classes", nullIfEmpty(settings.classes()))
                 .put("capacity", settings.capacity() < Long.MAX_VALUE ? settings.capacity() : null)
-                .put("fullPolicy", policy(settings.fullPolicy()))
+                .put("fullPolicy", SettingsCodec.policyName(settings.fullPolicy()))
                 .put("maxDeliveries", deliveries.maxDeliveries())
                 .put("elementTtl", deliveries.elementTtl())
                 .put("capacityBytes", deliveries.capacityBytes())
@@ -172,13 +172,6 @@ public final class JsonLinesWriter implements ContentSink {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    public static String policy(FullPolicy policy) {
-        return switch (policy) {
-            case REJECT -> "reject";
-            case DROP_OLDEST -> "drop-oldest";
-        };
     }
 
     private static @Nullable List<String> nullIfEmpty(List<String> names) {

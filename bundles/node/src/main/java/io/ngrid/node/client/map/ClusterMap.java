@@ -86,8 +86,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         this.client = client;
         this.local = local;
         this.calls = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
-        this.payloads = new MapEntryCodec<>(
-                name, keys, values, () -> calls.keyLevel(name), () -> calls.level(new Query.MapSize(name)));
+        this.payloads = new MapEntryCodec<>(name, keys, values, calls::keyLevel, calls::level);
     }
 
     @Override
@@ -104,27 +103,27 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public @Nullable V put(K key, V value) {
-        return previousValue(calls.write(putting(key, value, MapAction.Condition.ALWAYS)));
+        return previousValue(calls.write(putAction(key, value, MapAction.Condition.ALWAYS)));
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
-        return previousValue(calls.write(putting(key, value, MapAction.Condition.ABSENT)));
+        return previousValue(calls.write(putAction(key, value, MapAction.Condition.ABSENT)));
     }
 
     @Override
     public @Nullable V replace(K key, V value) {
-        return previousValue(calls.write(putting(key, value, MapAction.Condition.PRESENT)));
+        return previousValue(calls.write(putAction(key, value, MapAction.Condition.PRESENT)));
     }
 
     @Override
     public @Nullable V remove(Object key) {
-        return previousValue(calls.write(removeAction(key)));
+        return previousValue(calls.write(new MapAction.Remove(name, payloads.encodeKey(key), null)));
     }
 
     @Override
     public Versioned<V> getVersioned(K key) {
-        Answer.Value answer = Failures.expect(Answer.Value.class, calls.read(getQuery(key)));
+        Answer.Value answer = calls.read(Answer.Value.class, getQuery(key));
         byte[] value = answer.value();
         return value == null
                 ? new Versioned<>(null, 0)
@@ -134,23 +133,23 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public boolean replaceIfVersion(K key, long version, V value) {
         MapAction.Condition condition = version == 0 ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
-        MapAction.Put put = putting(key, value, condition);
+        MapAction.Put put = putAction(key, value, condition);
         MapAction.Put conditional = new MapAction.Put(name, put.key(), put.value(), condition, version);
-        return Failures.expect(Result.Previous.class, calls.write(conditional)).done();
+        return calls.write(Result.Previous.class, conditional).done();
     }
 
     @Override
     public @Nullable V put(K key, V value, Duration ttl) {
-        MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
+        MapAction.Put put = putAction(key, value, MapAction.Condition.ALWAYS);
         long nanos = DurationLimits.ttl(ttl);
-        Failures.requireLevel(client, calls.level(new Query.MapSize(name)), "values with a time to live");
+        Failures.requireLevel(client, calls.level(), "values with a time to live");
         return previousValue(calls.write(new MapAction.PutWithTtl(put, nanos)));
     }
 
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener) {
         // A node that has not applied the map yet would otherwise report its whole history as new.
-        long after = local.watch().latest().maps().containsKey(name) ? 0 : commitIndex();
+        long after = local.watch().latest().maps().containsKey(name) ? 0 : calls.commitIndex();
         return follow(listener, sink -> local.watch().subscribeFromNow(name, after, sink));
     }
 
@@ -176,38 +175,34 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     /** An index ahead of this node is valid if the node merely lags, which only the leader knows. */
     private boolean isAheadOfCluster(long index) {
-        return index > local.watch().latest().appliedIndex() && index > commitIndex();
-    }
-
-    private long commitIndex() {
-        return calls.read(new Query.MapSize(name)).index();
+        return index > local.watch().latest().appliedIndex() && index > calls.commitIndex();
     }
 
     private MapSubscription follow(
             MapListener<? super K, ? super V> listener, Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         Objects.requireNonNull(listener, "listener");
-        calls.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated();
         return new DecodingMapListener<>(local.listenerThreads(), name, payloads, listener, subscribe);
     }
 
     @Override
     public AtomicPart putting(K key, V value) {
-        MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
-        calls.ensureCreated(new Query.MapSize(name));
+        MapAction.Put put = putAction(key, value, MapAction.Condition.ALWAYS);
+        calls.ensureCreated();
         return new AtomicPart.Put(name, put.key(), put.value());
     }
 
     @Override
     public AtomicPart removing(K key) {
         byte[] encoded = payloads.encodeKey(key);
-        calls.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated();
         return new AtomicPart.Remove(name, encoded);
     }
 
     @Override
     public AtomicPart expecting(K key, long version) {
         byte[] encoded = payloads.encodeKey(key);
-        calls.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated();
         return new AtomicPart.Expect(name, encoded, version);
     }
 
@@ -229,13 +224,15 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public CompletableFuture<@Nullable V> putAsync(K key, V value) {
         return calls.writeAsync(
-                calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ALWAYS, level)), this::previousValue);
+                calls.byKeyLevel(level -> putAction(key, value, MapAction.Condition.ALWAYS, level)),
+                this::previousValue);
     }
 
     @Override
     public CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value) {
         return calls.writeAsync(
-                calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ABSENT, level)), this::previousValue);
+                calls.byKeyLevel(level -> putAction(key, value, MapAction.Condition.ABSENT, level)),
+                this::previousValue);
     }
 
     @Override
@@ -253,31 +250,25 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         if (value == null) {
             return false;
         }
-        MapEntryCodec<K, V>.ValueMatcher matcher = payloads.matcher(value);
-        OptimisticUpdate update = newUpdate(payloads.encodeKey(key));
-        while (true) {
-            OptimisticUpdate.Current current = update.read();
-            if (!matcher.matches(current.value())) {
-                return false;
-            }
-            if (update.remove(current)) {
-                return true;
-            }
-        }
+        return replaceMatching(payloads.matcher(value), payloads.encodeKey(key), null);
     }
 
     @Override
     public boolean replace(K key, V oldValue, V newValue) {
         MapEntryCodec<K, V>.ValueMatcher matcher = payloads.matcher(oldValue);
         byte[] encoded = payloads.encodeKey(key);
-        byte[] next = payloads.encodeValue(newValue, encoded);
-        OptimisticUpdate update = newUpdate(encoded);
+        return replaceMatching(matcher, encoded, payloads.encodeValue(newValue, encoded));
+    }
+
+    /** If the current value matches, replaces it with {@code next}, or removes it for null. */
+    private boolean replaceMatching(MapEntryCodec<K, V>.ValueMatcher matcher, byte[] key, byte @Nullable [] next) {
+        OptimisticUpdate update = newUpdate(key);
         while (true) {
             OptimisticUpdate.Current current = update.read();
             if (!matcher.matches(current.value())) {
                 return false;
             }
-            if (update.put(current, next)) {
+            if (next == null ? update.remove(current) : update.put(current, next)) {
                 return true;
             }
         }
@@ -373,7 +364,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
                     name,
                     chunk.stream().map(Encoded::key).toList(),
                     chunk.stream().map(Encoded::value).toList());
-            Failures.expect(Result.Done.class, calls.write(put));
+            calls.write(Result.Done.class, put);
         }
     }
 
@@ -385,13 +376,12 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public void clear() {
-        Failures.expect(Result.Done.class, calls.write(new MapAction.ClearMap(name)));
+        calls.write(Result.Done.class, new MapAction.ClearMap(name));
     }
 
     @Override
     public long sizeAsLong() {
-        return Failures.expect(Answer.Count.class, calls.read(new Query.MapSize(name)))
-                .value();
+        return calls.size();
     }
 
     @Override
@@ -406,7 +396,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean containsKey(Object key) {
-        return Failures.expect(Answer.Value.class, calls.read(getQuery(key))).value() != null;
+        return calls.read(Answer.Value.class, getQuery(key)).value() != null;
     }
 
     @Override
@@ -480,21 +470,20 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     boolean contains(Object key, Object value) {
         return payloads.matcher(value)
-                .matches(Failures.expect(Answer.Value.class, calls.read(getQuery(key)))
-                        .value());
+                .matches(calls.read(Answer.Value.class, getQuery(key)).value());
     }
 
     void set(MapPageIterator.StoredEntry entry, V value) {
         byte[] bytes = payloads.encodeValue(value, entry.key);
         MapAction.Put put = new MapAction.Put(name, entry.key, bytes, MapAction.Condition.ALWAYS, 0);
-        Failures.expect(Result.Previous.class, calls.write(put));
+        calls.write(Result.Previous.class, put);
         entry.value = bytes;
         entry.version = 0;
     }
 
     /** Removes a key regardless of its value. Returns false if it was absent. */
     boolean removeKey(byte[] key) {
-        return Failures.expect(Result.Previous.class, calls.write(new MapAction.Remove(name, key, null)))
+        return calls.write(Result.Previous.class, new MapAction.Remove(name, key, null))
                 .done();
     }
 
@@ -527,20 +516,16 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return new Query.Get(name, payloads.encodeKey(key));
     }
 
-    private MapAction.Put putting(K key, V value, MapAction.Condition condition) {
+    private MapAction.Put putAction(K key, V value, MapAction.Condition condition) {
         byte[] encoded = payloads.encodeKey(key);
         return new MapAction.Put(name, encoded, payloads.encodeValue(value, encoded), condition, 0);
     }
 
     /** Encodes for a given feature level of the keys. The cluster's level is at least that. */
-    private MapAction.Put putting(K key, V value, MapAction.Condition condition, int keyLevel) {
+    private MapAction.Put putAction(K key, V value, MapAction.Condition condition, int keyLevel) {
         byte[] encoded = payloads.encodeKey(key, keyLevel);
         byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, calls.currentLevel()));
         return new MapAction.Put(name, encoded, bytes, condition, 0);
-    }
-
-    private MapAction.Remove removeAction(Object key) {
-        return new MapAction.Remove(name, payloads.encodeKey(key), null);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.node.client.ClusterCalls;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
@@ -44,9 +43,9 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
     MapPageIterator(String map, ClusterCalls calls, ClusterMap.Local local) {
         this.map = map;
         this.calls = calls;
-        this.page = Failures.expect(Answer.Page.class, calls.read(new Query.MapPage(map, null, PAGE)));
+        this.page = calls.read(Answer.Page.class, new Query.MapPage(map, null, PAGE));
         // A second read, because the index of the first may precede the caller's own asynchronous writes.
-        long index = isFull(page) ? calls.read(new Query.MapSize(map)).index() : 0;
+        long index = isFull(page) ? calls.commitIndex() : 0;
         this.snapshot = index > 0 ? local.stateIncluding(index) : null;
         if (snapshot != null) {
             this.page = read(null);
@@ -87,6 +86,6 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
         Query query = new Query.MapPage(map, after, PAGE);
         return snapshot != null && snapshot.query(query) instanceof Answer.Page found
                 ? found
-                : Failures.expect(Answer.Page.class, calls.read(query));
+                : calls.read(Answer.Page.class, query);
     }
 }

@@ -24,27 +24,63 @@ final class MapViews {
 
     private MapViews() {}
 
-    static final class Keys<K, V> extends AbstractSet<K> {
-        private final ClusterMap<K, V> map;
+    private abstract static class SetView<K, V, T> extends AbstractSet<T> {
+        final ClusterMap<K, V> map;
 
-        Keys(ClusterMap<K, V> map) {
+        SetView(ClusterMap<K, V> map) {
             this.map = map;
         }
 
         @Override
-        public Iterator<K> iterator() {
-            return new ViewIterator<>(
-                    map.pages(), entry -> map.payloads().decodeKey(entry.key), entry -> map.removeKey(entry.key));
-        }
-
-        @Override
-        public Spliterator<K> spliterator() {
+        public Spliterator<T> spliterator() {
             return Spliterators.spliteratorUnknownSize(iterator(), CHARACTERISTICS | Spliterator.DISTINCT);
         }
 
         @Override
         public int size() {
             return map.size();
+        }
+
+        @Override
+        public void clear() {
+            map.clear();
+        }
+
+        /** Like {@link AbstractSet#equals}, but in one pass over the map instead of one request per element. */
+        @Override
+        public boolean equals(@Nullable Object object) {
+            if (object == this) {
+                return true;
+            }
+            if (!(object instanceof Set<?> other)) {
+                return false;
+            }
+            int count = 0;
+            for (Object element : this) {
+                if (!safeContains(other, element)) {
+                    return false;
+                }
+                count++;
+            }
+            return count == other.size();
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+    }
+
+    static final class Keys<K, V> extends SetView<K, V, K> {
+
+        Keys(ClusterMap<K, V> map) {
+            super(map);
+        }
+
+        @Override
+        public Iterator<K> iterator() {
+            return new ViewIterator<>(
+                    map.pages(), entry -> map.payloads().decodeKey(entry.key), entry -> map.removeKey(entry.key));
         }
 
         @Override
@@ -55,21 +91,6 @@ final class MapViews {
         @Override
         public boolean remove(Object key) {
             return map.removeKey(map.payloads().encodeKey(key));
-        }
-
-        @Override
-        public void clear() {
-            map.clear();
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return isEqual(this, other);
-        }
-
-        @Override
-        public int hashCode() {
-            return super.hashCode();
         }
     }
 
@@ -144,26 +165,15 @@ final class MapViews {
         }
     }
 
-    static final class Entries<K, V> extends AbstractSet<Map.Entry<K, V>> {
-        private final ClusterMap<K, V> map;
+    static final class Entries<K, V> extends SetView<K, V, Map.Entry<K, V>> {
 
         Entries(ClusterMap<K, V> map) {
-            this.map = map;
+            super(map);
         }
 
         @Override
         public Iterator<Map.Entry<K, V>> iterator() {
             return new ViewIterator<>(map.pages(), entry -> new MapEntry<>(map, entry), map::removeUnchanged);
-        }
-
-        @Override
-        public Spliterator<Map.Entry<K, V>> spliterator() {
-            return Spliterators.spliteratorUnknownSize(iterator(), CHARACTERISTICS | Spliterator.DISTINCT);
-        }
-
-        @Override
-        public int size() {
-            return map.size();
         }
 
         @Override
@@ -187,21 +197,6 @@ final class MapViews {
             Objects.requireNonNull(filter, "filter");
             return removeMatching(map, entry -> filter.test(new MapEntry<>(map, entry)));
         }
-
-        @Override
-        public void clear() {
-            map.clear();
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return isEqual(this, other);
-        }
-
-        @Override
-        public int hashCode() {
-            return super.hashCode();
-        }
     }
 
     private static boolean removeMatching(ClusterMap<?, ?> map, Predicate<MapPageIterator.StoredEntry> filter) {
@@ -214,25 +209,7 @@ final class MapViews {
         return removed;
     }
 
-    /** Like {@link AbstractSet#equals}, but in one pass over the map instead of one request per element. */
-    private static boolean isEqual(Set<?> view, @Nullable Object object) {
-        if (object == view) {
-            return true;
-        }
-        if (!(object instanceof Set<?> other)) {
-            return false;
-        }
-        int count = 0;
-        for (Object element : view) {
-            if (!contains(other, element)) {
-                return false;
-            }
-            count++;
-        }
-        return count == other.size();
-    }
-
-    private static boolean contains(Set<?> set, Object element) {
+    private static boolean safeContains(Set<?> set, Object element) {
         try {
             return set.contains(element);
         } catch (ClassCastException | NullPointerException | CodecException e) { // a set of another type

@@ -3,6 +3,7 @@ package io.ngrid.node.client.queue;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.ClusterCalls;
@@ -11,7 +12,6 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
-import io.ngrid.node.command.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +53,8 @@ final class ClusterDelivery<E> implements Delivery<E> {
     }
 
     @Override
-    public io.ngrid.api.DeliveryId id() {
-        return new io.ngrid.api.DeliveryId(id.created(), id.sequence(), id.receipt());
+    public DeliveryId id() {
+        return new DeliveryId(id.created(), id.sequence(), id.receipt());
     }
 
     @Override
@@ -139,9 +139,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
     }
 
     private static boolean wasValid(GridClient.WriteResult response) {
-        boolean deleted =
-                response.result() instanceof Result.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME;
-        return !deleted && Failures.expect(Result.Flag.class, response).value();
+        return !response.isUnknownName() && response.flag();
     }
 
     private void requireValid(boolean valid) {

@@ -13,8 +13,10 @@ import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.client.Operation;
 import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
@@ -61,12 +63,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
      *
      * @param settings used if the queue does not exist yet
      * @param timeoutNanos the value of {@code operation.timeout}
+     * @param workers notified of each worker started on it, with the class of the worker's listener
      */
-    public ClusterQueue(QueueSettings settings, Codec<E> codec, GridClient client, long timeoutNanos) {
-        this(settings, codec, client, timeoutNanos, (worker, listener) -> {});
-    }
-
-    /** Creates a handle that reports each worker started on it, with the class of the worker's listener. */
     public ClusterQueue(
             QueueSettings settings,
             Codec<E> codec,
@@ -96,31 +94,33 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean offer(E element) {
-        return isAccepted(calls.write(offerAction(element)));
+        return calls.write(offerAction(element)).flag();
     }
 
     @Override
     public boolean offer(E element, long timeout, TimeUnit unit) throws InterruptedException {
-        return offerWithin(offerAction(element), unit.toNanos(timeout));
+        return writeWithin(offerAction(element), unit.toNanos(timeout)).flag();
     }
 
     @Override
     public boolean offer(E element, Duration timeout) throws InterruptedException {
-        return offerWithin(offerAction(element), DurationLimits.saturatedNanos(timeout));
+        return writeWithin(offerAction(element), DurationLimits.saturatedNanos(timeout))
+                .flag();
     }
 
     @Override
     public void put(E element) throws InterruptedException {
         QueueAction.Offer offer = offerAction(element);
-        while (!isAccepted(calls.offerWaiting(offer, calls.timeoutNanos()))) {
+        while (!calls.writeWaiting(offer, calls.timeoutNanos()).flag()) {
             // Still full. Each round is a new request, so an outage throws instead of blocking forever.
         }
     }
 
     @Override
     public boolean offerAll(Collection<? extends E> elements) {
-        List<byte[]> bodies = encodeAll(elements, level());
-        return bodies.isEmpty() || isAccepted(calls.write(new QueueAction.Offer(name, bodies)));
+        List<byte[]> bodies = encodeAll(elements, calls.level());
+        return bodies.isEmpty()
+                || calls.write(new QueueAction.Offer(name, bodies)).flag();
     }
 
     /**
@@ -130,9 +130,9 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public boolean addAll(Collection<? extends E> elements) {
         checkNotSelf(elements, "a queue cannot be added to itself");
-        List<byte[]> bodies = Payloads.encodeEach(codec, elements, level(), "an element");
+        List<byte[]> bodies = Payloads.encodeEach(codec, elements, calls.level(), "an element");
         for (List<byte[]> chunk : Payloads.chunks(bodies, Payloads::size)) {
-            if (!isAccepted(calls.write(new QueueAction.Offer(name, chunk)))) {
+            if (!calls.write(new QueueAction.Offer(name, chunk)).flag()) {
                 chunk.forEach(this::addOrThrow);
             }
         }
@@ -140,14 +140,14 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private void addOrThrow(byte[] body) {
-        if (!isAccepted(calls.write(new QueueAction.Offer(name, List.of(body))))) {
+        if (!calls.write(new QueueAction.Offer(name, List.of(body))).flag()) {
             throw new IllegalStateException("Queue full");
         }
     }
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E element) {
-        return calls.writeAsync(offerAction(element, calls.currentLevel()), ClusterQueue::isAccepted);
+        return calls.writeAsync(offerAction(element, calls.currentLevel()), WriteResult::flag);
     }
 
     @Override
@@ -155,61 +155,45 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         List<byte[]> bodies = encodeAll(elements, calls.currentLevel());
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : calls.writeAsync(new QueueAction.Offer(name, bodies), ClusterQueue::isAccepted);
+                : calls.writeAsync(new QueueAction.Offer(name, bodies), WriteResult::flag);
     }
 
     @Override
     public boolean offerAll(Collection<? extends E> elements, OperationId id) {
-        int level = level();
+        int level = calls.level();
         Failures.requireLevel(client, level, "offers with an operation ID");
         List<byte[]> bodies = encodeAll(elements, level);
         if (bodies.isEmpty()) {
             throw new IllegalArgumentException(
                     "no elements for " + id + ": an operation with an ID must offer at least one element");
         }
-        return isAccepted(calls.write(
-                new CompositeAction.Idempotent(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
+        return calls.write(new CompositeAction.Idempotent(
+                        id.producer(), id.sequence(), new QueueAction.Offer(name, bodies)))
+                .flag();
     }
 
     @Override
     public boolean offerDelayed(E element, Duration delay) {
         long nanos = DurationLimits.delay(delay);
-        int level = level();
+        int level = calls.level();
         QueueAction.Offer offer = offerAction(element, level);
         if (nanos == 0) {
-            return isAccepted(calls.write(offer));
+            return calls.write(offer).flag();
         }
         Failures.requireLevel(client, level, "delayed offers");
-        return isAccepted(calls.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos)));
+        return calls.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos))
+                .flag();
     }
 
     @Override
     public AtomicPart offering(E element, Duration delay) {
         DurationLimits.delay(delay);
-        calls.ensureCreated(new Query.QueueSize(name));
+        calls.ensureCreated();
         return new AtomicPart.Offer(name, offerAction(element).bodies().get(0), delay);
     }
 
-    private boolean offerWithin(QueueAction.Offer offer, long nanos) throws InterruptedException {
-        long end = System.nanoTime() + Math.max(0, nanos);
-        long remaining = nanos;
-        while (true) {
-            if (isAccepted(calls.offerWaiting(offer, Math.min(remaining, calls.timeoutNanos())))) {
-                return true;
-            }
-            remaining = end - System.nanoTime();
-            if (remaining <= 0) {
-                return false;
-            }
-        }
-    }
-
-    private int level() {
-        return calls.level(new Query.QueueSize(name));
-    }
-
     private QueueAction.Offer offerAction(E element) {
-        return offerAction(element, level());
+        return offerAction(element, calls.level());
     }
 
     private QueueAction.Offer offerAction(E element, int level) {
@@ -219,10 +203,6 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private List<byte[]> encodeAll(Collection<? extends E> elements, int level) {
         return Payloads.encodeAll(codec, elements, level, "an element");
-    }
-
-    private static boolean isAccepted(GridClient.WriteResult response) {
-        return Failures.expect(Result.Flag.class, response).value();
     }
 
     // ---- polls and receives
@@ -245,7 +225,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public E take() throws InterruptedException {
         while (true) {
-            E element = first(calls.pollWaiting(new QueueAction.Poll(name, 1), calls.timeoutNanos()));
+            E element = first(calls.writeWaiting(new QueueAction.Poll(name, 1), calls.timeoutNanos()));
             if (element != null) {
                 return element;
             }
@@ -273,8 +253,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> startPoll(int max, Function<List<E>, T> result) {
-        Operation<GridClient.WriteResult, Batch<E>> poll =
-                calls.writeAsync(new QueueAction.Poll(name, max), this::batch);
+        Operation<WriteResult, Batch<E>> poll = calls.writeAsync(new QueueAction.Poll(name, max), this::batch);
         PollFuture<T> future = new PollFuture<>(poll);
         Executor callbacks = calls.callbackExecutor();
         var unused = poll.whenComplete((batch, error) -> {
@@ -354,32 +333,33 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public void clear() {
-        Failures.expect(Result.Done.class, calls.write(new QueueAction.Clear(name)));
+        calls.write(Result.Done.class, new QueueAction.Clear(name));
     }
 
-    private GridClient.WriteResult pollWithin(int max, long nanos) throws InterruptedException {
-        QueueAction.Poll poll = new QueueAction.Poll(name, max);
+    private WriteResult pollWithin(int max, long nanos) throws InterruptedException {
+        return writeWithin(new QueueAction.Poll(name, max), nanos);
+    }
+
+    /** Repeats a poll or offer until it finds an element or free capacity, fails, or times out. */
+    private WriteResult writeWithin(Action action, long nanos) throws InterruptedException {
         long end = System.nanoTime() + Math.max(0, nanos);
         long remaining = nanos;
         while (true) {
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
-            GridClient.WriteResult response = calls.pollWaiting(poll, Math.min(remaining, calls.timeoutNanos()));
+            WriteResult response = calls.writeWaiting(action, Math.min(remaining, calls.timeoutNanos()));
             remaining = end - System.nanoTime();
-            if (remaining <= 0
-                    || !Failures.expect(Result.Polled.class, response)
-                            .sequences()
-                            .isEmpty()) {
+            if (remaining <= 0 || !response.result().isNoOp()) {
                 return response;
             }
         }
     }
 
-    private @Nullable E first(GridClient.WriteResult response) {
+    private @Nullable E first(WriteResult response) {
         List<E> elements = decoded(response);
         return elements.isEmpty() ? null : elements.get(0);
     }
 
-    private List<E> decoded(GridClient.WriteResult response) {
+    private List<E> decoded(WriteResult response) {
         Batch<E> batch = batch(response);
         if (!batch.undecodable().isEmpty()) {
             throw deadLetters.store(batch.undecodable(), batch.elements()).join();
@@ -390,7 +370,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     /** Elements that were polled together. One that cannot be decoded must not lose the others. */
     private record Batch<E>(List<E> elements, List<DeadLetters.Letter> undecodable) {}
 
-    private Batch<E> batch(GridClient.WriteResult response) {
+    private Batch<E> batch(WriteResult response) {
         List<Long> sequences = Failures.expect(Result.Polled.class, response).sequences();
         Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>());
         for (int i = 0; i < sequences.size(); i++) {
@@ -420,7 +400,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         GridClient.ReadResult page = calls.read(new Query.Browse(name, offset, checkedBatch(max)));
         List<E> found = new ArrayList<>(decoded(page));
         while (found.size() < max && !page.bodies().isEmpty()) { // a page may be cut short by its byte limit
-            List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+            List<Long> sequences = page.sequences();
             long next = sequences.get(sequences.size() - 1) + 1;
             page = calls.read(new Query.BrowseFrom(name, next, max - found.size()));
             found.addAll(decoded(page));
@@ -429,7 +409,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private List<E> decoded(GridClient.ReadResult page) {
-        List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+        List<Long> sequences = page.sequences();
         List<E> elements = new ArrayList<>(sequences.size());
         for (int i = 0; i < sequences.size(); i++) {
             elements.add(decode(page.bodies().get(i), sequences.get(i), "left in place"));
@@ -456,8 +436,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public long sizeAsLong() {
-        return Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(name)))
-                .value();
+        return calls.size();
     }
 
     @Override
@@ -468,12 +447,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     /** Leased and delayed elements also count against the capacity [Q3]. */
     @Override
     public int remainingCapacity() {
-        Answer.Queue queue = Failures.expect(Answer.Queue.class, calls.read(new Query.QueueInfo(name)));
+        Answer.Queue queue = calls.read(Answer.Queue.class, new Query.QueueInfo(name));
         long capacity = queue.settings().capacity();
         if (capacity == Long.MAX_VALUE) {
             return Integer.MAX_VALUE;
         }
-        long storedCount = level() >= FeatureLevel.DELIVERIES ? storedCount() : queue.size();
+        long storedCount = calls.level() >= FeatureLevel.DELIVERIES ? storedCount() : queue.size();
         return saturated(Math.max(0, capacity - storedCount));
     }
 
@@ -483,8 +462,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private long storedCount() {
-        QueueCounts counts = Failures.expect(Answer.Deliveries.class, calls.read(new Query.Deliveries(name)))
-                .counts();
+        QueueCounts counts =
+                calls.read(Answer.Deliveries.class, new Query.Deliveries(name)).counts();
         return counts.ready() + counts.inFlight() + counts.waiting();
     }
 

@@ -59,7 +59,7 @@ final class DeadLetters {
                 ? calls.writeInternal(
                         new DeliveryAction.AddDeadLetters(
                                 queue, bodies, DeliveryAction.truncateReason(reason(letters))),
-                        response -> Failures.expect(Result.Flag.class, response).value())
+                        GridClient.WriteResult::flag)
                 : legacy.offer(bodies);
         stored.whenComplete((kept, error) -> result.complete(
                 Boolean.TRUE.equals(kept) ? kept(letters, decoded, where) : lost(letters, decoded, where, error)));
@@ -101,7 +101,7 @@ final class DeadLetters {
 
     /** Moves up to {@code max} dead letters back to the queue, as far as its capacity allows. */
     long redrive(long max) {
-        int level = calls.level(new Query.QueueSize(queue));
+        int level = calls.level();
         if (level < Action.SECOND_LEVEL) {
             throw new NotExecutedException(
                     "not executed: not all nodes support redriving dead letters; upgrade them, or"
@@ -120,9 +120,8 @@ final class DeadLetters {
         Result.Redriven page = new Result.Redriven(0, 1, Long.MAX_VALUE);
         while (moved < max && page.next() != Result.Redriven.END) {
             int wanted = (int) Math.min(PAGE, max - moved);
-            page = Failures.expect(
-                    Result.Redriven.class,
-                    calls.write(new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff())));
+            page = calls.write(
+                    Result.Redriven.class, new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff()));
             moved += page.count();
         }
         return moved;
@@ -135,7 +134,7 @@ final class DeadLetters {
                 ? limit
                 : Math.min(
                         limit,
-                        Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(letters)))
+                        calls.read(Answer.Count.class, new Query.QueueSize(letters))
                                 .value());
         long moved = 0;
         while (moved < max) {
@@ -152,20 +151,17 @@ final class DeadLetters {
 
     /** The name of the dead-letter queue; empty if this queue is one itself. */
     private String name() {
-        return Failures.expect(Answer.Deliveries.class, calls.read(new Query.Deliveries(queue)))
-                .deadLetters();
+        return calls.read(Answer.Deliveries.class, new Query.Deliveries(queue)).deadLetters();
     }
 
     /** Lists the metadata of dead letters, starting at a sequence. */
     List<DeadLetter> list(long sequence, int max) {
-        Failures.requireLevel(client, calls.level(new Query.QueueSize(queue)), "dead-letter listings");
+        Failures.requireLevel(client, calls.level(), "dead-letter listings");
         String name = name();
         if (name.isEmpty()) { // this is itself a dead-letter queue
             name = queue;
         }
-        return Failures.expect(Answer.DeadLetters.class, calls.read(new Query.DeadLetters(name, sequence, max)))
-                .letters()
-                .stream()
+        return calls.read(Answer.DeadLetters.class, new Query.DeadLetters(name, sequence, max)).letters().stream()
                 .map(letter -> new DeadLetter(
                         letter.sequence(),
                         letter.attempts(),

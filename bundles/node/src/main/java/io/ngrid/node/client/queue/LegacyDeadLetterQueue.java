@@ -3,14 +3,11 @@ package io.ngrid.node.client.queue;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.ClusterCalls;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
-import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.node.command.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,13 +24,12 @@ final class LegacyDeadLetterQueue {
     private final String name;
     private final ClusterCalls calls;
     private final GridClient client;
-    private final long timeoutNanos;
 
     LegacyDeadLetterQueue(String queue, GridClient client, long timeoutNanos) {
         this.queue = queue;
         this.name = CatalogClient.legacyDeadLetterQueue(queue);
         this.client = client;
-        this.timeoutNanos = timeoutNanos;
+
         this.calls =
                 new ClusterCalls(client, new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")), timeoutNanos);
     }
@@ -44,23 +40,21 @@ final class LegacyDeadLetterQueue {
 
     /** Appends elements. The result is false if the queue is full. */
     CompletableFuture<Boolean> offer(List<byte[]> bodies) {
-        return calls.writeInternal(
-                new QueueAction.Offer(name, bodies),
-                response -> Failures.expect(Result.Flag.class, response).value());
+        return calls.writeInternal(new QueueAction.Offer(name, bodies), GridClient.WriteResult::flag);
     }
 
     /** Moves elements back to the tail of the source queue. Each move is atomic. */
     long redrive(long max) {
-        if (!exists()) {
-            return 0;
+        if (ClusterCalls.read(client, new Query.QueueSize(name), calls.timeoutNanos())
+                .isUnknownName()) {
+            return 0; // checked without creating the queue
         }
         long end = new QueueBounds(name, calls).end(0);
         long moved = 0;
         while (moved < max) {
             GridClient.ReadResult page = calls.read(new Query.Browse(name, 0, (int) Math.min(PAGE, max - moved)));
-            List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences().stream()
-                    .filter(sequence -> sequence < end)
-                    .toList();
+            List<Long> sequences =
+                    page.sequences().stream().filter(sequence -> sequence < end).toList();
             if (sequences.isEmpty()) {
                 break;
             }
@@ -73,18 +67,12 @@ final class LegacyDeadLetterQueue {
         return moved;
     }
 
-    /** Checks without creating the queue. */
-    private boolean exists() {
-        GridClient.ReadResult size = ClusterCalls.read(client, new Query.QueueSize(name), timeoutNanos);
-        return !(size.answer() instanceof Answer.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME);
-    }
-
     /** Halves the batch until it fits, because a bounded queue may have room for only some of the elements. */
     private int move(List<Long> sequences, List<byte[]> bodies) {
         for (int count = bodies.size(); count > 0; count /= 2) {
             Action move =
                     new QueueAction.Move(name, sequences.get(0), queue, new ArrayList<>(bodies.subList(0, count)));
-            if (Failures.expect(Result.Flag.class, calls.write(move)).value()) {
+            if (calls.write(move).flag()) {
                 return count;
             }
         }
@@ -92,7 +80,6 @@ final class LegacyDeadLetterQueue {
     }
 
     private boolean isHead(long sequence) {
-        GridClient.ReadResult head = calls.read(new Query.Browse(name, 0, 1));
-        return Failures.expect(Answer.Elements.class, head).sequences().contains(sequence);
+        return calls.read(new Query.Browse(name, 0, 1)).sequences().contains(sequence);
     }
 }

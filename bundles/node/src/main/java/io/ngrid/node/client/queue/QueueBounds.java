@@ -1,8 +1,6 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.node.client.ClusterCalls;
-import io.ngrid.node.client.Failures;
-import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import java.util.List;
 
@@ -37,8 +35,7 @@ final class QueueBounds {
         if (known == NONE) {
             return from;
         }
-        long size = Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(queue)))
-                .value();
+        long size = calls.size();
         long last = sequence(new Query.Browse(queue, Math.max(0, size - 1), 1));
         return search((last == NONE ? known : Math.max(known, last)) + 1);
     }
@@ -60,8 +57,7 @@ final class QueueBounds {
     }
 
     private long sequence(Query query) {
-        List<Long> sequences =
-                Failures.expect(Answer.Elements.class, calls.read(query)).sequences();
+        List<Long> sequences = calls.read(query).sequences();
         return sequences.isEmpty() ? NONE : sequences.get(0);
     }
 }

@@ -1,11 +1,10 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.node.client.ClusterCalls;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
@@ -20,7 +19,7 @@ final class QueueIterator<E> implements Iterator<E> {
     private final ElementDecoder<E> decoder;
     private final long end;
     private GridClient.ReadResult page;
-    private Answer.Elements elements;
+    private List<Long> sequences;
     private int position;
 
     QueueIterator(String queue, ClusterCalls calls, ElementDecoder<E> decoder) {
@@ -28,23 +27,23 @@ final class QueueIterator<E> implements Iterator<E> {
         this.calls = calls;
         this.decoder = decoder;
         page = read(0);
-        elements = Failures.expect(Answer.Elements.class, page);
-        end = elements.sequences().isEmpty() ? 0 : new QueueBounds(queue, calls).end(afterPage());
+        sequences = page.sequences();
+        end = sequences.isEmpty() ? 0 : new QueueBounds(queue, calls).end(afterPage());
     }
 
     private long afterPage() {
-        return elements.sequences().get(elements.sequences().size() - 1) + 1;
+        return sequences.get(sequences.size() - 1) + 1;
     }
 
     @Override
     public boolean hasNext() {
-        int size = elements.sequences().size();
+        int size = sequences.size();
         if (position == size && size > 0 && afterPage() < end) {
             page = read(afterPage());
-            elements = Failures.expect(Answer.Elements.class, page);
+            sequences = page.sequences();
             position = 0;
         }
-        return position < elements.sequences().size() && elements.sequences().get(position) < end;
+        return position < sequences.size() && sequences.get(position) < end;
     }
 
     @Override
@@ -53,7 +52,7 @@ final class QueueIterator<E> implements Iterator<E> {
             throw new NoSuchElementException("the end of queue " + queue);
         }
         int index = position++;
-        return decoder.decode(page.bodies().get(index), elements.sequences().get(index), "left in place");
+        return decoder.decode(page.bodies().get(index), sequences.get(index), "left in place");
     }
 
     private GridClient.ReadResult read(long sequence) {

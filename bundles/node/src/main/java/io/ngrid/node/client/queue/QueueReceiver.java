@@ -2,6 +2,7 @@ package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.ClusterCalls;
@@ -57,7 +58,7 @@ final class QueueReceiver<E> {
         }
         long leaseNanos = DurationLimits.lease(lease);
         long waitNanos = DurationLimits.saturatedNanos(wait);
-        Failures.requireLevel(client, calls.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
+        Failures.requireLevel(client, calls.levelInterruptibly(), "deliveries");
         long deadline = System.nanoTime() + Math.max(0, waitNanos);
         long remaining = waitNanos;
         while (true) {
@@ -66,7 +67,7 @@ final class QueueReceiver<E> {
             }
             DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.batchSize(max), leaseNanos);
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
-            GridClient.WriteResult response = calls.receiveWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
+            GridClient.WriteResult response = calls.writeWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
             List<Delivery<E>> received = received(response);
             remaining = deadline - System.nanoTime();
             if (!received.isEmpty() || remaining <= 0 && response.bodies().isEmpty()) {
@@ -90,8 +91,7 @@ final class QueueReceiver<E> {
      * the head.
      */
     private boolean probe() {
-        long size = Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(queue)))
-                .value();
+        long size = calls.size();
         if (size == 0) {
             guard.onQueueEmpty();
             return true;
@@ -108,7 +108,7 @@ final class QueueReceiver<E> {
     /** Whether this node can decode any element in a range. Removes nothing. */
     private boolean canDecodeAny(long offset, int count) {
         GridClient.ReadResult page = calls.read(new Query.Browse(queue, offset, count));
-        List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+        List<Long> sequences = page.sequences();
         for (int i = 0; i < sequences.size(); i++) {
             try {
                 decoder.decode(page.bodies().get(i), sequences.get(i), "left in place");
@@ -190,12 +190,12 @@ final class QueueReceiver<E> {
                         && state.hasElements(received)
                         && state.query(info) instanceof Answer.Queue local
                 ? local
-                : Failures.expect(Answer.Queue.class, calls.read(info));
+                : calls.read(Answer.Queue.class, info);
         return Boolean.TRUE.equals(answer.settings().deliveries().strict());
     }
 
     Delivery<E> resume(Delivery<E> delivery) {
-        io.ngrid.api.DeliveryId id = delivery.id();
+        DeliveryId id = delivery.id();
         return new ClusterDelivery<>(
                 client,
                 calls.timeoutNanos(),

@@ -19,7 +19,7 @@ final class AbandonedReceives {
 
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
-    private static final PendingCall.Owner NO_OWNER = PendingCall.Owner.noOp(0);
+    private static final PendingCall.Owner NO_OWNER = () -> 0;
 
     private record Key(UUID session, long sequence) {}
 

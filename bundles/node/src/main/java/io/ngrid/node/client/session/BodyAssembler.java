@@ -20,10 +20,11 @@ final class BodyAssembler {
 
     /** Returns all bodies, followed by the final ones, and resets the assembler. */
     List<byte[]> finish(List<byte[]> last) {
-        List<byte[]> all = bodies.isEmpty() ? last : new ArrayList<>(bodies);
-        if (!bodies.isEmpty()) {
-            all.addAll(last);
+        if (bodies.isEmpty()) {
+            return last;
         }
+        add(bodies.size(), last);
+        List<byte[]> all = bodies;
         bodies = List.of();
         return all;
     }

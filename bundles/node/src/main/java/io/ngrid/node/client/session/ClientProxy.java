@@ -141,7 +141,7 @@ public final class ClientProxy {
         now = nowNanos;
         connection.change(leader, reason);
         outOfServiceReason = null;
-        writes.resetTimer();
+        writes.resendTimer.reset();
         handshake.resetBackoff();
         waiting.resetReported();
         if (!connection.canSend()) {
@@ -224,9 +224,11 @@ public final class ClientProxy {
     /** When the next {@link #tick} is due. */
     public long nextTickNanos() {
         long next = completer.nextDueNanos(now + IDLE_NANOS);
-        return connection.canSend()
-                ? handshake.nextDueNanos(batcher.nextDueNanos(reads.nextDueNanos(writes.nextDueNanos(next))))
-                : next;
+        if (!connection.canSend()) {
+            return next;
+        }
+        next = reads.resendTimer.nextDueNanos(writes.resendTimer.nextDueNanos(next));
+        return handshake.nextDueNanos(batcher.nextDueNanos(next));
     }
 
     // ---- responses
@@ -272,7 +274,7 @@ public final class ClientProxy {
         } else if (response instanceof Response.Answered answered) {
             PendingRead read = reads.inFlight(answered.read());
             if (read != null) {
-                reads.resetBackoff();
+                reads.resendTimer.resetBackoff();
                 completer.succeed(
                         read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
             }
@@ -291,7 +293,7 @@ public final class ClientProxy {
      * Called when this node has applied a command that is on W disks. Writes of this proxy in it complete without the
      * leader's response, which may arrive later [R5].
      *
-     * @param outcome must be {@linkplain Outcome#isSelfContained whole}
+     * @param outcome must be {@linkplain Outcome#isSelfContained self-contained}
      */
     public void onApplied(byte[] command, Outcome outcome, long nowNanos) {
         CommandCodec.Operations operations = connection.isClosed() ? null : CommandCodec.operations(command);
@@ -351,7 +353,7 @@ public final class ClientProxy {
     }
 
     private void completeOrWait(PendingWrite write, GridClient.WriteResult result) {
-        writes.onSuccess();
+        writes.resendTimer.resetBackoff();
         if (write.orphaned || write.withdrawn || !write.hasToWait(result) || write.waitEnd() - now <= 0) {
             completer.succeed(write, result, now);
         } else if (retired) {

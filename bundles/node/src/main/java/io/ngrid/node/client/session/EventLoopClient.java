@@ -9,8 +9,6 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +73,7 @@ public final class EventLoopClient implements GridClient {
 
         @Override
         public void onUnclaimed(QueueAction.Poll poll, WriteResult response) {
-            UnclaimedElements.store(EventLoopClient.this, inbox.state(), poll, response);
+            UnclaimedElements.store(EventLoopClient.this, poll, response);
         }
 
         @Override
@@ -111,10 +109,6 @@ public final class EventLoopClient implements GridClient {
      */
     public EventLoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
         this(inbox, nanoTime, thread, MAX_CALLS, MAX_PENDING_BYTES, null);
-    }
-
-    EventLoopClient(Inbox inbox, LongSupplier nanoTime, int maxCalls, long maxBytes) {
-        this(inbox, nanoTime, EventLoopClient::currentThreadId, maxCalls, maxBytes, null);
     }
 
     EventLoopClient(
@@ -177,12 +171,6 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
-    public boolean hasCreated(Action creation) {
-        GridState state = inbox.state();
-        return state != null && state.hasCreated(creation);
-    }
-
-    @Override
     public @Nullable GridState state() {
         return inbox.state();
     }
@@ -193,12 +181,6 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
-    public long changedIndex() {
-        GridState state = inbox.state();
-        return state == null ? 0 : state.tombstones().changedIndex();
-    }
-
-    @Override
     public int level() {
         return inbox.level();
     }
@@ -206,20 +188,6 @@ public final class EventLoopClient implements GridClient {
     @Override
     public String olderNodes() {
         return inbox.olderNodes();
-    }
-
-    @Override
-    public int keyLevel(String map) {
-        GridState state = inbox.state();
-        MapState found = state == null ? null : state.maps().get(map).getOrNull();
-        return found == null ? UNKNOWN : found.keyLevel();
-    }
-
-    @Override
-    public @Nullable String deadLettersAfter(String queue, int attempts) {
-        GridState state = inbox.state();
-        QueueState found = state == null ? null : state.queues().get(queue).getOrNull();
-        return found == null ? null : found.deadLettersAfter(attempts);
     }
 
     @Override

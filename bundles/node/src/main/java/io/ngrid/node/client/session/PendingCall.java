@@ -16,10 +16,10 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
     /** Is notified of the progress of calls. */
     interface Owner {
         /** Called just before the future completes, on the callback thread or the calling thread. */
-        void onCompleted(PendingCall<?> call);
+        default void onCompleted(PendingCall<?> call) {}
 
         /** Called on the caller's thread after it has cancelled the future. */
-        void onCancelled(PendingCall<?> call);
+        default void onCancelled(PendingCall<?> call) {}
 
         /** The ID of the calling thread. */
         long thread();
@@ -29,22 +29,6 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
          * loop.
          */
         default void onUnclaimed(QueueAction.Poll poll, GridClient.WriteResult response) {}
-
-        /** An owner that ignores all notifications. */
-        static Owner noOp(long thread) {
-            return new Owner() {
-                @Override
-                public void onCompleted(PendingCall<?> call) {}
-
-                @Override
-                public void onCancelled(PendingCall<?> call) {}
-
-                @Override
-                public long thread() {
-                    return thread;
-                }
-            };
-        }
     }
 
     private static final long MAX_MARGIN_NANOS = 50_000_000;

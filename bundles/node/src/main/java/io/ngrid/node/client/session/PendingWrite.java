@@ -1,6 +1,6 @@
 package io.ngrid.node.client.session;
 
-import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Rejection;
@@ -8,7 +8,7 @@ import io.ngrid.node.rpc.Request;
 import org.jspecify.annotations.Nullable;
 
 /** A write that has not completed, including a poll, receive or offer that waits [S5]. */
-public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
+public final class PendingWrite extends PendingCall<WriteResult> {
     enum Phase {
         /** Not sent yet; has no sequence. */
         QUEUED,
@@ -80,7 +80,7 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
     }
 
     /** Whether this is a blocking call, and the result shows that it found no element or no capacity. */
-    boolean hasToWait(GridClient.WriteResult result) {
+    boolean hasToWait(WriteResult result) {
         return waits() && result.result().isNoOp();
     }
 
@@ -108,7 +108,7 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
     }
 
     /** Passes polled elements that have no caller to the owner. */
-    void unclaimed(GridClient.WriteResult response) {
+    void unclaimed(WriteResult response) {
         if (action instanceof QueueAction.Poll poll && !response.bodies().isEmpty()) {
             owner.onUnclaimed(poll, response);
         }

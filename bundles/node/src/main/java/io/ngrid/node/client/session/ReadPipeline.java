@@ -21,7 +21,7 @@ final class ReadPipeline {
     private final Sender sender;
     private final TreeMap<Long, PendingRead> queue = new TreeMap<>();
     private final TreeMap<Long, PendingRead> inFlight = new TreeMap<>();
-    private final ResendTimer resendTimer = new ResendTimer();
+    final ResendTimer resendTimer = new ResendTimer();
     private long bytes; // of the reads in flight
     private long queuedBytes;
 
@@ -90,10 +90,6 @@ final class ReadPipeline {
         resendTimer.scheduleAfterBackoff(now);
     }
 
-    void resetBackoff() {
-        resendTimer.resetBackoff();
-    }
-
     /** Resends all reads in flight, after a change of leader, connection or session. */
     void resendAll(SequenceWindow window) {
         resendTimer.reset();
@@ -120,10 +116,6 @@ final class ReadPipeline {
                 send(read, window);
             }
         }
-    }
-
-    long nextDueNanos(long limit) {
-        return resendTimer.nextDueNanos(limit);
     }
 
     private void send(PendingRead read, SequenceWindow window) {

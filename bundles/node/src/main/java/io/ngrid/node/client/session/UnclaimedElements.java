@@ -31,11 +31,10 @@ final class UnclaimedElements {
 
     private UnclaimedElements() {}
 
-    /** Starts the writes and logs their outcome; {@code state} is the one that this node applied last. */
-    static void store(
-            GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.WriteResult response) {
-        QueueState polled =
-                state == null ? null : state.queues().get(poll.queue()).getOrNull();
+    /** Starts the writes and logs their outcome. */
+    static void store(GridClient client, QueueAction.Poll poll, GridClient.WriteResult response) {
+        GridState state = client.state();
+        QueueState polled = state == null ? null : state.queue(poll.queue());
         if (polled != null
                 && polled.created()
                         > Failures.expect(Result.Polled.class, response).queue()) {
@@ -53,8 +52,7 @@ final class UnclaimedElements {
                     ? new DeliveryAction.AddDeadLetters(queue, bodies, REASON)
                     : new QueueAction.Offer(legacy, bodies);
             var unused = client.write(store, TIMEOUT_NANOS)
-                    .thenApply(
-                            stored -> Failures.expect(Result.Flag.class, stored).value())
+                    .thenApply(GridClient.WriteResult::flag)
                     .whenComplete((kept, error) -> log(queue, bodies.size(), Boolean.TRUE.equals(kept), error));
         }
     }

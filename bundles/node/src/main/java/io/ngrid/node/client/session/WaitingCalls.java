@@ -1,6 +1,6 @@
 package io.ngrid.node.client.session;
 
-import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -18,11 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The calls that wait for an element or for free capacity, in order, and the counts last reported to the leader [S5].
  */
 final class WaitingCalls {
-    private static final GridClient.WriteResult EMPTY_POLL =
-            new GridClient.WriteResult(new Result.Polled(0, List.of()), List.of());
-    private static final GridClient.WriteResult NOTHING_RECEIVED =
-            new GridClient.WriteResult(Result.Received.NOTHING, List.of());
-    private static final GridClient.WriteResult FULL = new GridClient.WriteResult(new Result.Flag(false), List.of());
+    private static final WriteResult EMPTY_POLL = new WriteResult(new Result.Polled(0, List.of()), List.of());
+    private static final WriteResult NOTHING_RECEIVED = new WriteResult(Result.Received.NOTHING, List.of());
+    private static final WriteResult FULL = new WriteResult(new Result.Flag(false), List.of());
 
     private record Key(String queue, boolean room) {}
 
@@ -94,7 +92,7 @@ final class WaitingCalls {
     }
 
     /** The result of a call whose wait has expired. */
-    static GridClient.WriteResult expiredResult(PendingWrite call) {
+    static WriteResult expiredResult(PendingWrite call) {
         if (waitsForRoom(call)) {
             return FULL;
         }

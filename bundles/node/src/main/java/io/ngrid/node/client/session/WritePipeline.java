@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class WritePipeline {
     private final Consumer<Request> out;
     private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
-    private final ResendTimer resendTimer = new ResendTimer();
+    final ResendTimer resendTimer = new ResendTimer();
     private long queuedBytes;
     private UUID session;
     private SequenceWindow window = new SequenceWindow();
@@ -137,10 +137,6 @@ final class WritePipeline {
         window.settle(write);
     }
 
-    void onSuccess() {
-        resendTimer.resetBackoff();
-    }
-
     /** Resends the marked writes if the timer is due. */
     void tick(long now, long connection) {
         if (resendTimer.fireIfDue(now)) {
@@ -150,14 +146,6 @@ final class WritePipeline {
                 }
             }
         }
-    }
-
-    void resetTimer() {
-        resendTimer.reset();
-    }
-
-    long nextDueNanos(long limit) {
-        return resendTimer.nextDueNanos(limit);
     }
 
     private void send(PendingWrite write, long connection) {

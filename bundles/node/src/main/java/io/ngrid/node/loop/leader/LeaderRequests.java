@@ -203,7 +203,7 @@ public final class LeaderRequests {
 
     private void reject(Member to, Request request, Rejection rejection) {
         if (request instanceof Request.Open open) {
-            out.respond(to, new Response.NotExecuted(open.session(), 0, rejection.reason(), rejection.message()));
+            out.respond(to, rejection.toResponse(open.session(), 0));
         } else if (request instanceof Request.Write write) {
             writes.reject(to, write, rejection);
         } else if (request instanceof Request.Batch batch) {

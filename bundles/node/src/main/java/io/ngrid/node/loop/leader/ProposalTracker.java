@@ -3,7 +3,6 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.rpc.Rejection;
-import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Member;
 import java.util.ArrayDeque;
@@ -137,10 +136,7 @@ final class ProposalTracker {
         for (Proposal proposal : batch) {
             if (proposal.from != null && proposal.sequence > 0) {
                 for (int i = 0; i < proposal.count; i++) {
-                    out.respond(
-                            proposal.from,
-                            new Response.NotExecuted(
-                                    proposal.session, proposal.sequence + i, rejection.reason(), rejection.message()));
+                    out.respond(proposal.from, rejection.toResponse(proposal.session, proposal.sequence + i));
                 }
             }
         }

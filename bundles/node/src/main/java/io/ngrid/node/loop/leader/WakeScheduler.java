@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,14 +49,19 @@ final class WakeScheduler {
     }
 
     private static final class WaitList {
+        final Key key;
         final LinkedHashMap<Member, Integer> waiters = new LinkedHashMap<>();
         final Map<Long, Outstanding> outstanding = new LinkedHashMap<>();
         private final Map<Member, Integer> unproposed = new HashMap<>();
         private @Nullable Size tooLarge; // the last woken offer, if it did not fit
         private long pauseEndsNanos;
 
+        WaitList(Key key) {
+            this.key = key;
+        }
+
         /** The maximum number of outstanding wakes, given the available elements or capacity. */
-        long limit(Key key, GridState state, long nowNanos) {
+        long limit(GridState state, long nowNanos) {
             long ready = state.awaitedCount(key.queue, key.room);
             boolean pauseExpired = nowNanos - pauseEndsNanos >= 0;
             tooLarge = pauseExpired && waiters.isEmpty() ? null : tooLarge; // no waiters are left
@@ -103,7 +109,7 @@ final class WakeScheduler {
     private final BiConsumer<Member, Response.Wake> out;
     private final long lifetimeNanos;
     private final Map<Key, WaitList> queues = new LinkedHashMap<>();
-    private final Map<Long, Key> keys = new HashMap<>();
+    private final Map<Long, WaitList> listsByWake = new HashMap<>();
     private long lastNumber;
 
     WakeScheduler(long lifetimeNanos, BiConsumer<Member, Response.Wake> out) {
@@ -112,19 +118,17 @@ final class WakeScheduler {
     }
 
     void setInterest(Member from, String queue, boolean room, int waiters) {
-        Key key = new Key(queue, room);
-        WaitList list = queues.computeIfAbsent(key, k -> new WaitList());
+        WaitList list = queues.computeIfAbsent(new Key(queue, room), WaitList::new);
         if (waiters > 0) {
             list.waiters.put(from, waiters);
         } else {
             list.waiters.remove(from);
         }
-        removeIfEmpty(key, list);
+        removeIfEmpty(list);
     }
 
     void proposed(long number, Action action) {
-        Key key = keys.get(number);
-        WaitList list = key == null ? null : queues.get(key);
+        WaitList list = listsByWake.get(number);
         if (list != null) {
             Size offer = action instanceof QueueAction.Offer queueOffer
                     ? new Size(queueOffer.bodies().size(), queueOffer.bytes())
@@ -139,8 +143,7 @@ final class WakeScheduler {
      * @param noOp whether the proposal found no element or too little capacity
      */
     void applied(long number, boolean noOp, long nowNanos) {
-        Key key = keys.get(number);
-        WaitList list = key == null ? null : queues.get(key);
+        WaitList list = listsByWake.get(number);
         if (list != null) {
             list.applied(number, noOp, nowNanos);
         }
@@ -149,55 +152,53 @@ final class WakeScheduler {
 
     /** Completes a wake that was declined, or whose proposal was rejected. */
     void complete(long number) {
-        Key key = keys.remove(number);
-        WaitList list = key == null ? null : queues.get(key);
-        if (key != null && list != null) {
+        WaitList list = listsByWake.remove(number);
+        if (list != null) {
             list.end(number);
-            removeIfEmpty(key, list);
+            removeIfEmpty(list);
         }
     }
 
     void disconnected(Member member) {
-        for (Map.Entry<Key, WaitList> entry : List.copyOf(queues.entrySet())) {
-            WaitList list = entry.getValue();
+        for (WaitList list : List.copyOf(queues.values())) {
+
             list.waiters.remove(member);
             removeWakes(list, wake -> wake.member.equals(member));
-            removeIfEmpty(entry.getKey(), list);
+            removeIfEmpty(list);
         }
     }
 
     /** Sends as many wakes as there are elements or free slots. Called whenever either may have changed. */
     void dispatch(GridState state, long nowNanos) {
-        for (Map.Entry<Key, WaitList> entry : List.copyOf(queues.entrySet())) {
-            Key key = entry.getKey();
-            WaitList list = entry.getValue();
+        for (WaitList list : List.copyOf(queues.values())) {
+
             removeWakes(list, wake -> wake.expiresNanos - nowNanos <= 0 && !wake.proposed);
-            long ready = list.limit(key, state, nowNanos);
-            while (list.outstanding.size() < ready && wakeNext(key, list, nowNanos)) {
+            long ready = list.limit(state, nowNanos);
+            while (list.outstanding.size() < ready && wakeNext(list, nowNanos)) {
                 // wake the next waiter
             }
-            removeIfEmpty(key, list);
+            removeIfEmpty(list);
         }
     }
 
-    private boolean wakeNext(Key key, WaitList list, long nowNanos) {
+    private boolean wakeNext(WaitList list, long nowNanos) {
         for (Map.Entry<Member, Integer> entry : list.waiters.entrySet()) {
             Member member = entry.getKey();
             if (list.available(member) > 0) {
                 long number = ++lastNumber;
                 list.wake(number, new Outstanding(member, nowNanos + lifetimeNanos));
-                keys.put(number, key);
+                listsByWake.put(number, list);
                 Integer count = entry.getValue();
                 list.waiters.remove(member); // round robin: move the node to the back
                 list.waiters.put(member, count);
-                out.accept(member, new Response.Wake(key.queue(), key.room(), number));
+                out.accept(member, new Response.Wake(list.key.queue, list.key.room, number));
                 return true;
             }
         }
         return false;
     }
 
-    private void removeWakes(WaitList list, java.util.function.Predicate<Outstanding> condition) {
+    private void removeWakes(WaitList list, Predicate<Outstanding> condition) {
         List<Long> matching = new ArrayList<>();
         list.outstanding.forEach((number, wake) -> {
             if (condition.test(wake)) {
@@ -206,13 +207,13 @@ final class WakeScheduler {
         });
         matching.forEach(number -> {
             list.end(number);
-            keys.remove(number);
+            listsByWake.remove(number);
         });
     }
 
-    private void removeIfEmpty(Key key, WaitList list) {
+    private void removeIfEmpty(WaitList list) {
         if (list.isEmpty()) {
-            queues.remove(key);
+            queues.remove(list.key);
         }
     }
 

@@ -160,8 +160,6 @@ final class WriteSequencer {
 
     void reject(Member to, Request.Write write, Rejection rejection) {
         wakes.complete(write.wake());
-        out.respond(
-                to,
-                new Response.NotExecuted(write.session(), write.sequence(), rejection.reason(), rejection.message()));
+        out.respond(to, rejection.toResponse(write.session(), write.sequence()));
     }
 }

@@ -27,17 +27,14 @@ import java.util.Map;
  * each ready run except the last, for each record, and for each block of sizes.
  */
 final class QueueCodec {
-    private static final int IN_FLIGHT = 1;
-    private static final int DELAYED = 2;
-    private static final int RETURNED = 3;
-    private static final int READY = 4;
+    private static final Status[] STATUSES = Status.values();
 
     /** Interns node IDs. */
     private final Map<String, String> nodes = new HashMap<>();
 
     static void write(DataOutput out, QueueState queue) throws IOException {
         DeliveryState deliveries = queue.deliveries();
-        StateCodec.block(out, ByteWriter.encode(block -> {
+        StateCodec.writeBlock(out, block -> {
             block.varint(queue.created());
             SettingsCodec.writeExtended(block, queue.settings());
             block.varint(queue.head());
@@ -57,22 +54,22 @@ final class QueueCodec {
             block.varint(deliveries.early().lengths().size());
             block.varint(deliveries.records().size());
             block.varint(deliveries.sizes().blocks().size());
-        }));
+        });
         for (Node<Long> run : deliveries.early().lengths()) {
-            StateCodec.block(out, ByteWriter.encode(block -> {
+            StateCodec.writeBlock(out, block -> {
                 block.varint(run.key);
                 block.varint(run.value);
-            }));
+            });
         }
         for (Node<DeliveryRecord> record : deliveries.records()) {
-            StateCodec.block(out, ByteWriter.encode(block -> write(block, record.key, record.value)));
+            StateCodec.writeBlock(out, block -> write(block, record.key, record.value));
         }
         for (Node<ElementSizes.Block> sizes : deliveries.sizes().blocks()) {
-            StateCodec.block(out, ByteWriter.encode(block -> {
+            StateCodec.writeBlock(out, block -> {
                 block.varint(sizes.key);
                 block.longs(
                         Arrays.stream(sizes.value.sizes).asLongStream().boxed().toList());
-            }));
+            });
         }
     }
 
@@ -143,7 +140,7 @@ final class QueueCodec {
         for (long left = header.records(); left > 0; left--) {
             ByteReader record = StateCodec.block(in);
             record.varint();
-            size += status(record.u8()) == Status.READY ? 0 : 1;
+            size += status(record) == Status.READY ? 0 : 1;
         }
         for (long left = header.sizes(); left > 0; left--) {
             StateCodec.block(in);
@@ -163,15 +160,15 @@ final class QueueCodec {
         DeliveryState.Totals totals =
                 new DeliveryState.Totals(block.varint(), block.varint(), block.varint(), block.varint());
         long expiredBelow = block.varint();
-        long grain = block.varint();
-        OfferTimes stamps = OfferTimes.of(unboxed(block.longs()), unboxed(block.longs()), grain);
+        long resolution = block.varint();
+        OfferTimes offerTimes = OfferTimes.of(unboxed(block.longs()), unboxed(block.longs()), resolution);
         DeliveryState deliveries = new DeliveryState(
                 SequenceSet.NONE,
                 DeliveryState.NONE.records(),
                 DeliveryState.Held.NONE,
                 totals,
                 expiredBelow,
-                stamps,
+                offerTimes,
                 ElementSizes.NONE);
         try {
             QueueState queue =
@@ -185,35 +182,30 @@ final class QueueCodec {
     }
 
     private DeliveryRecord record(ByteReader block) {
-        Status place = status(block.u8());
+        Status status = status(block);
         int attempts = block.integer();
         long receipt = block.varint();
-        long end = block.varint();
+        long deadline = block.varint();
         String node = block.optionalString();
-        boolean lasting = block.bool();
+        boolean ttlExempt = block.bool();
         DeadLetter letter =
                 block.bool() ? new DeadLetter(block.string(), block.varint(), block.integer(), block.integer()) : null;
-        String known = node == null ? null : nodes.computeIfAbsent(node, name -> name);
-        return new DeliveryRecord(place, attempts, receipt, end, known, lasting, letter);
+        String interned = node == null ? null : nodes.computeIfAbsent(node, name -> name);
+        return new DeliveryRecord(status, attempts, receipt, deadline, interned, ttlExempt, letter);
     }
 
-    private static int code(Status place) {
-        return switch (place) {
-            case IN_FLIGHT -> IN_FLIGHT;
-            case DELAYED -> DELAYED;
-            case RETURNED -> RETURNED;
-            case READY -> READY;
+    /** The codes are stored, so never reuse one. */
+    private static int code(Status status) {
+        return switch (status) {
+            case IN_FLIGHT -> 1;
+            case DELAYED -> 2;
+            case RETURNED -> 3;
+            case READY -> 4;
         };
     }
 
-    private static Status status(int code) {
-        return switch (code) {
-            case IN_FLIGHT -> Status.IN_FLIGHT;
-            case DELAYED -> Status.DELAYED;
-            case RETURNED -> Status.RETURNED;
-            case READY -> Status.READY;
-            default -> throw new IllegalArgumentException("unknown element status code " + code);
-        };
+    private static Status status(ByteReader in) {
+        return in.constant("element status", STATUSES, QueueCodec::code);
     }
 
     private static List<Long> boxed(long[] values) {

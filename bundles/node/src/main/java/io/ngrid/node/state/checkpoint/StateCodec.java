@@ -1,7 +1,6 @@
 package io.ngrid.node.state.checkpoint;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.ByteKey;
 import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.ByteReader;
@@ -33,6 +32,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class StateCodec {
         int format = format(state.level());
         boolean second = format >= SECOND_FORMAT;
         out.writeByte(format);
-        block(out, ByteWriter.encode(header -> {
+        writeBlock(out, header -> {
             header.varint(state.appliedIndex());
             header.varint(state.appliedEpoch());
             header.varint(state.time());
@@ -79,7 +79,7 @@ public final class StateCodec {
                 header.varint(state.expiry().graceEnd());
                 header.varint(state.producers().last().size());
             }
-        }));
+        });
         for (QueueState queue : state.queues().values()) {
             if (format == THIRD_FORMAT) {
                 QueueCodec.write(out, queue);
@@ -94,22 +94,22 @@ public final class StateCodec {
             writeSession(out, session._1, session._2);
         }
         for (var ended : state.ended().toSortedMap(entry -> entry)) {
-            block(out, ByteWriter.encode(block -> {
+            writeBlock(out, block -> {
                 block.uuid(ended._1);
                 block.uuid(ended._2.storage().value());
                 block.varint(ended._2.start());
-            }));
+            });
         }
         for (var used : state.producers().byUse()) {
             Producers.Producer producer = state.producers().require(used.value);
-            block(out, ByteWriter.encode(block -> {
+            writeBlock(out, block -> {
                 block.string(used.value);
                 block.varint(producer.sequence());
                 block.string(producer.target());
                 ResultCodec.write(block, producer.result());
                 block.varint(producer.index());
                 block.varint(producer.time());
-            }));
+            });
         }
     }
 
@@ -132,7 +132,7 @@ public final class StateCodec {
             long maps,
             long sessions,
             long ended,
-            Tombstones deleted,
+            Tombstones tombstones,
             long graceStart,
             long graceEnd,
             long producers) {
@@ -185,18 +185,18 @@ public final class StateCodec {
     public static GridState read(DataInput in) throws IOException {
         Header header = readHeader(in);
         Map<String, QueueState> queues = TreeMap.empty();
-        ExpiryIndex agenda = new ExpiryIndex(ExpiryIndex.EMPTY.deadlines(), header.graceStart(), header.graceEnd(), 0);
+        ExpiryIndex expiry = new ExpiryIndex(ExpiryIndex.EMPTY.deadlines(), header.graceStart(), header.graceEnd(), 0);
         QueueCodec queueCodec = new QueueCodec();
         for (long i = 0; i < header.queues(); i++) {
             QueueState queue = header.hasDeliveries() ? queueCodec.read(in) : readQueue(block(in));
             queues = queues.put(queue.settings().name(), queue);
-            agenda = agenda.changed(null, queue);
+            expiry = expiry.changed(null, queue);
         }
         Map<String, MapState> maps = TreeMap.empty();
         for (long i = 0; i < header.maps(); i++) {
             MapState map = readMap(in, header);
             maps = maps.put(map.settings().name(), map);
-            agenda = agenda.changed(null, map);
+            expiry = expiry.changed(null, map);
         }
         Map<UUID, SessionState> sessions = HashMap.empty();
         for (long i = 0; i < header.sessions(); i++) {
@@ -227,9 +227,9 @@ public final class StateCodec {
                 maps,
                 sessions,
                 ended,
-                header.deleted(),
+                header.tombstones(),
                 header.used(),
-                agenda,
+                expiry,
                 producers,
                 header.hash());
     }
@@ -260,26 +260,27 @@ public final class StateCodec {
     }
 
     private static void writeQueue(DataOutput out, QueueState queue) throws IOException {
-        block(out, ByteWriter.encode(block -> {
+        writeBlock(out, block -> {
             block.varint(queue.created());
             SettingsCodec.write(block, queue.settings());
             block.varint(queue.head());
             block.varint(queue.tail());
             block.varint(queue.offered());
             block.varint(queue.polled());
-        }));
+        });
     }
 
     static QueueState readQueue(ByteReader block) {
-        long created = block.varint();
-        QueueSettings settings = SettingsCodec.readQueue(block);
-        long head = block.varint();
-        long tail = block.varint();
-        long offered = block.varint();
-        long polled = block.varint();
-        block.end();
         try {
-            return new QueueState(created, settings, head, tail, offered, polled);
+            QueueState queue = new QueueState(
+                    block.varint(),
+                    SettingsCodec.readQueue(block),
+                    block.varint(),
+                    block.varint(),
+                    block.varint(),
+                    block.varint());
+            block.end();
+            return queue;
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -287,7 +288,7 @@ public final class StateCodec {
 
     private static void writeMap(DataOutput out, MapState map, int format) throws IOException {
         boolean history = format == THIRD_FORMAT;
-        block(out, ByteWriter.encode(block -> {
+        writeBlock(out, block -> {
             block.varint(map.created());
             if (history) {
                 SettingsCodec.writeExtended(block, map.settings());
@@ -304,23 +305,23 @@ public final class StateCodec {
                 block.varint(map.history().compactedIndex());
                 block.varint(map.history().removed().size());
             }
-        }));
+        });
         for (var entry : map.entries()) {
-            block(out, ByteWriter.encode(block -> {
+            writeBlock(out, block -> {
                 block.bytes(entry.getKey().bytes());
                 block.bytes(entry.getValue().value());
                 block.varint(entry.getValue().version());
                 if (history) {
                     block.varint(entry.getValue().deadline());
                 }
-            }));
+            });
         }
         if (history) {
             for (var removal : map.history().removed()) {
-                block(out, ByteWriter.encode(block -> {
+                writeBlock(out, block -> {
                     block.varint(removal.getKey().at());
                     block.bytes(removal.getKey().key().bytes());
-                }));
+                });
             }
         }
     }
@@ -384,21 +385,21 @@ public final class StateCodec {
     }
 
     private static void writeSession(DataOutput out, UUID id, SessionState session) throws IOException {
-        block(out, ByteWriter.encode(block -> {
+        writeBlock(out, block -> {
             block.uuid(id);
             SettingsCodec.write(block, session.owner());
             block.varint(session.start());
             block.varint(session.floor());
             block.longs(session.closed().toSortedSet().toJavaList());
             block.varint(session.results().size());
-        }));
+        });
         for (StoredResults.Run run : session.results().runs()) {
             for (long sequence = run.first(); sequence < run.end(); sequence++) {
                 long each = sequence;
-                block(out, ByteWriter.encode(block -> {
+                writeBlock(out, block -> {
                     block.varint(each);
                     ResultCodec.write(block, run.result());
-                }));
+                });
             }
         }
     }
@@ -426,9 +427,10 @@ public final class StateCodec {
         return sessions.put(id, SessionState.of(owner, start, floor, closed, results));
     }
 
-    static void block(DataOutput out, byte[] content) throws IOException {
-        out.writeInt(content.length);
-        out.write(content);
+    static void writeBlock(DataOutput out, Consumer<ByteWriter> content) throws IOException {
+        byte[] bytes = ByteWriter.encode(content);
+        out.writeInt(bytes.length);
+        out.write(bytes);
     }
 
     static ByteReader block(DataInput in) throws IOException {

@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record StoredValue(byte[] value, long version, long deadline) {
     public static final long NO_DEADLINE = 0;
 
-    public StoredValue(byte[] value, long version) {
-        this(value, version, NO_DEADLINE);
-    }
-
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof StoredValue stored

@@ -30,12 +30,7 @@ public record DeliveryRecord(
         /** Offered with a delay. */
         DELAYED,
         /** Nacked with a delay. */
-        RETURNED;
-
-        /** Whether the element keeps its position in the order, and so blocks a strict queue [Q6]. */
-        public boolean blocksStrictQueue() {
-            return this == IN_FLIGHT || this == RETURNED;
-        }
+        RETURNED
     }
 
     /**

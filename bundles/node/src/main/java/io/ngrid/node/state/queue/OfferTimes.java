@@ -26,12 +26,12 @@ public final class OfferTimes {
         this.resolution = resolution;
     }
 
-    public static OfferTimes of(long[] sequences, long[] times, long grain) {
-        if (sequences.length != times.length || sequences.length > MAX_STAMPS || grain < 1) {
+    public static OfferTimes of(long[] sequences, long[] times, long resolution) {
+        if (sequences.length != times.length || sequences.length > MAX_STAMPS || resolution < 1) {
             throw new IllegalArgumentException(
-                    sequences.length + " sequences with " + times.length + " times, " + grain + " ns apart");
+                    sequences.length + " sequences with " + times.length + " times, " + resolution + " ns apart");
         }
-        return new OfferTimes(sequences, times, grain);
+        return new OfferTimes(sequences, times, resolution);
     }
 
     public long[] sequences() {

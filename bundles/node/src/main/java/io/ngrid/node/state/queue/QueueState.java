@@ -8,7 +8,6 @@ import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.Result;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +71,12 @@ public record QueueState(
     /** The number of elements, including in-flight and delayed ones. */
     public long totalSize() {
         return size() + deliveries.held().all();
+    }
+
+    /** The lowest sequence of any element, ready or not; {@link Long#MAX_VALUE} if the queue is empty. */
+    public long lowestSequence() {
+        Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(0);
+        return Math.min(readyFrom(0), firstRecord == null ? Long.MAX_VALUE : firstRecord.key);
     }
 
     /** The number of elements that fit without dropping any. */
@@ -274,9 +279,8 @@ public record QueueState(
     }
 
     private QueueState withStamp(long now) {
-        Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(0);
-        long lowest = Math.min(readyFrom(0), firstRecord == null ? tail : firstRecord.key);
-        return with(deliveries.with(deliveries.offerTimes().with(tail, now, Math.min(lowest, tail), ttlNanos())));
+        return with(
+                deliveries.with(deliveries.offerTimes().with(tail, now, Math.min(lowestSequence(), tail), ttlNanos())));
     }
 
     /** After a change of settings, gives a timestamp to elements that have none and restarts the expiry scan. */
@@ -284,7 +288,7 @@ public record QueueState(
         if (settings.deliveries().elementTtl() == null) {
             return this;
         }
-        QueueState stamped = deliveries.offerTimes().isDue(now) ? stamped(now) : this;
+        QueueState stamped = stamped(now);
         return stamped.with(stamped.deliveries.expiredBelow(0));
     }
 
@@ -310,8 +314,7 @@ public record QueueState(
 
     /** Reports the sequences of all elements as inclusive ranges, ready ones first. */
     public void forEachRange(RangeConsumer consumer) {
-        for (Iterator<Node<Long>> runs = deliveries.early().from(0); runs.hasNext(); ) {
-            Node<Long> run = runs.next();
+        for (Node<Long> run : deliveries.early().lengths()) {
             consumer.accept(run.key, run.key + run.value - 1);
         }
         if (head < tail) {

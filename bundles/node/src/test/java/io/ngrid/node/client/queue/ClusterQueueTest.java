@@ -129,7 +129,7 @@ class ClusterQueueTest {
     }
 
     private ClusterQueue<String> byName(QueueSettings settings) {
-        return new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos);
+        return new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos, (worker, listener) -> {});
     }
 
     @Test
@@ -235,7 +235,11 @@ class ClusterQueueTest {
             leaderless.loseLeader();
             leaderless.expireUnansweredCalls(true);
             ClusterQueue<String> byName = new ClusterQueue<>(
-                    QueueSettings.of("q", "string"), Codecs.string(), leaderless.client, leaderless.timeoutNanos);
+                    QueueSettings.of("q", "string"),
+                    Codecs.string(),
+                    leaderless.client,
+                    leaderless.timeoutNanos,
+                    (worker, listener) -> {});
             assertThatThrownBy(byName::poll).isInstanceOf(NoQuorumException.class);
             leaderless.restoreLeader();
             assertThat(byName.poll()).isNull();
@@ -307,8 +311,12 @@ class ClusterQueueTest {
 
     @Test
     void rejectsOversizedOffersAndNamesTheLimit() {
-        ClusterQueue<byte[]> bytes =
-                new ClusterQueue<>(QueueSettings.of("bytes", "bytes"), Codecs.bytes(), grid.client, grid.timeoutNanos);
+        ClusterQueue<byte[]> bytes = new ClusterQueue<>(
+                QueueSettings.of("bytes", "bytes"),
+                Codecs.bytes(),
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {});
         assertThat(bytes.offer(new byte[8 << 20])).isTrue();
         assertThat(bytes.poll()).hasSize(8 << 20);
         assertThatThrownBy(() -> bytes.offer(new byte[(8 << 20) + 1]))
@@ -489,7 +497,8 @@ class ClusterQueueTest {
                         }
                     },
                     grid.client,
-                    grid.timeoutNanos);
+                    grid.timeoutNanos,
+                    (worker, listener) -> {});
             queue.offerAll(List.of("a1", "x2", "a3", "x4"));
             assertThatThrownBy(() -> reader.pollBatch(10))
                     .isInstanceOfSatisfying(
@@ -508,7 +517,11 @@ class ClusterQueueTest {
         String longest = "n".repeat(127);
         for (String end : List.of("1", "2")) {
             ClusterQueue<String> longNamed = new ClusterQueue<>(
-                    OneNodeGrid.settings(longest + end, 10), failing(), grid.client, grid.timeoutNanos);
+                    OneNodeGrid.settings(longest + end, 10),
+                    failing(),
+                    grid.client,
+                    grid.timeoutNanos,
+                    (worker, listener) -> {});
             grid.queue(longest + end, 10).offer("bad " + end);
             assertThatThrownBy(longNamed::poll).hasMessageContaining("kept in queue nnn");
         }
@@ -602,7 +615,12 @@ class ClusterQueueTest {
                 return text;
             }
         };
-        return new ClusterQueue<>(OneNodeGrid.settings("q", Long.MAX_VALUE), codec, grid.client, grid.timeoutNanos);
+        return new ClusterQueue<>(
+                OneNodeGrid.settings("q", Long.MAX_VALUE),
+                codec,
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {});
     }
 
     @Test
@@ -649,8 +667,12 @@ class ClusterQueueTest {
 
     @Test
     void limitsBytesQueuedForCreation() {
-        ClusterQueue<byte[]> large =
-                new ClusterQueue<>(QueueSettings.of("large", "bytes"), Codecs.bytes(), grid.client, grid.timeoutNanos);
+        ClusterQueue<byte[]> large = new ClusterQueue<>(
+                QueueSettings.of("large", "bytes"),
+                Codecs.bytes(),
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {});
         grid.silence(true);
         byte[] element = new byte[8 << 20];
         List<CompletableFuture<Boolean>> offers =

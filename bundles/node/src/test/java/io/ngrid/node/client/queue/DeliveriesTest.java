@@ -169,7 +169,8 @@ class DeliveriesTest {
                 OneNodeGrid.settings("twice", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2)),
                 Codecs.string(),
                 grid.client,
-                grid.timeoutNanos);
+                grid.timeoutNanos,
+                (worker, listener) -> {});
         limited.offerAll(List.of("a", "b"));
         limited.receive(NONE, LEASE).orElseThrow().nack(NONE, "first");
         limited.receive(NONE, LEASE).orElseThrow().nack(NONE, "x".repeat(300));
@@ -188,7 +189,8 @@ class DeliveriesTest {
     @Test
     void namesDeadLetterQueueOnlyForLastAttempt() {
         QueueSettings settings = OneNodeGrid.settings("twice", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2));
-        new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos).offer("a");
+        new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos, (worker, listener) -> {})
+                .offer("a");
         assertThat(grid.client.deadLettersAfter("twice", 1)).isNull();
         assertThat(grid.client.deadLettersAfter("twice", 2)).isEqualTo("twice.dlq");
         assertThat(grid.client.deadLettersAfter("twice.dlq", 100)).isNull();
@@ -216,7 +218,12 @@ class DeliveriesTest {
                 return new String(stored, java.nio.charset.StandardCharsets.UTF_8);
             }
         };
-        return new ClusterQueue<>(OneNodeGrid.settings("q", Long.MAX_VALUE), codec, grid.client, grid.timeoutNanos);
+        return new ClusterQueue<>(
+                OneNodeGrid.settings("q", Long.MAX_VALUE),
+                codec,
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {});
     }
 
     @Test
@@ -334,7 +341,8 @@ class DeliveriesTest {
                     OneNodeGrid.settings("set", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2)),
                     Codecs.string(),
                     older.client,
-                    older.timeoutNanos);
+                    older.timeoutNanos,
+                    (worker, listener) -> {});
             assertThat(configured.offer("a"))
                     .as("an unsupported setting is ignored")
                     .isTrue();

@@ -52,7 +52,8 @@ class QueueBulkOperationsTest {
                     }
                     return method.invoke(grid.client, args);
                 });
-        return new ClusterQueue<>(QueueSettings.of("q", "string"), Codecs.string(), client, grid.timeoutNanos);
+        return new ClusterQueue<>(
+                QueueSettings.of("q", "string"), Codecs.string(), client, grid.timeoutNanos, (worker, listener) -> {});
     }
 
     @ParameterizedTest

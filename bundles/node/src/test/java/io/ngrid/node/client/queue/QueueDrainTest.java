@@ -93,8 +93,12 @@ class QueueDrainTest {
                 return Codecs.string().decode(bytes);
             }
         };
-        ClusterQueue<String> other =
-                new ClusterQueue<>(OneNodeGrid.settings("q", Long.MAX_VALUE), reader, grid.client, grid.timeoutNanos);
+        ClusterQueue<String> other = new ClusterQueue<>(
+                OneNodeGrid.settings("q", Long.MAX_VALUE),
+                reader,
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {});
         assertThatThrownBy(() -> other.drainTo(Arrays.asList())).isInstanceOfSatisfying(DrainException.class, e -> {
             assertThat(e.elements()).isEqualTo(List.of("b"));
             assertThat(e.getSuppressed()).singleElement().isInstanceOf(CodecException.class);
@@ -141,7 +145,8 @@ class QueueDrainTest {
                 new QueueSettings("last", "string", List.of(), 3, FullPolicy.DROP_OLDEST),
                 Codecs.string(),
                 grid.client,
-                grid.timeoutNanos);
+                grid.timeoutNanos,
+                (worker, listener) -> {});
         assertThat(queue.drainTo(last)).isEqualTo(1_500);
         assertThat(last).containsExactly("1497", "1498", "1499");
     }

@@ -240,7 +240,12 @@ class WorkersTest {
         };
         queue.offerAll(List.of("hangs", "1"));
         consumers.add(QueueConsumer.start(
-                new ClusterQueue<>(QueueSettings.of("jobs", "string"), codec, grid.client, grid.timeoutNanos),
+                new ClusterQueue<>(
+                        QueueSettings.of("jobs", "string"),
+                        codec,
+                        grid.client,
+                        grid.timeoutNanos,
+                        (worker, listener) -> {}),
                 SHORT_LIMITS,
                 done::add));
         awaitDone(List.of("1"));

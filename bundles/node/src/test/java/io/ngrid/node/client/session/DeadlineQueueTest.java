@@ -23,7 +23,7 @@ class DeadlineQueueTest {
             long now = START + step;
             long due = now + random.nextInt(10);
             if (model.isEmpty() || random.nextInt(5) < 2) {
-                PendingCall<?> call = new PendingRead(new Query.MapSize("prices"), now, 1, PendingCall.Owner.noOp(1));
+                PendingCall<?> call = new PendingRead(new Query.MapSize("prices"), now, 1, () -> 1);
                 call.id = step;
                 queue.add(call, due);
                 model.add(call);

@@ -65,9 +65,14 @@ class EventLoopClientTest {
         return new QueueAction.Offer("q", List.of(new byte[bytes]));
     }
 
+    private EventLoopClient limitedClient(int maxCalls, long maxBytes) {
+        return new EventLoopClient(
+                inbox, System::nanoTime, () -> Thread.currentThread().getId(), maxCalls, maxBytes, null);
+    }
+
     @Test
     void callLimitBlocksCallersAndThenFailsThem() {
-        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 2, 1 << 20);
+        EventLoopClient client = limitedClient(2, 1 << 20);
         CompletableFuture<?> first = client.write(offer(1), SECOND);
         client.read(new Query.QueueSize("q"), SECOND);
         long before = System.nanoTime();
@@ -82,7 +87,7 @@ class EventLoopClientTest {
 
     @Test
     void byteLimitAdmitsOversizedCallOnlyAlone() {
-        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 100, 1_000);
+        EventLoopClient client = limitedClient(100, 1_000);
         CompletableFuture<?> large = client.write(offer(5_000), SECOND);
         assertThat(large).isNotDone();
         assertThat(client.write(offer(1), 0)).isCompletedExceptionally();
@@ -95,7 +100,7 @@ class EventLoopClientTest {
     void readCountsItsKeyAgainstByteLimit() {
         byte[] key = new byte[1_000];
         for (Query query : List.of(new Query.Get("m", key), new Query.MapPage("m", key, 1))) {
-            EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 100, 2_000);
+            EventLoopClient client = limitedClient(100, 2_000);
             assertThat(client.read(query, SECOND)).isNotDone();
             assertThat(client.read(query, 0)).isCompletedExceptionally();
             assertThat(client.read(new Query.MapPage("m", null, 1), 0))
@@ -122,7 +127,7 @@ class EventLoopClientTest {
     void blockedCallerProceedsWhenCapacityIsReleased() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
-            EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+            EventLoopClient client = limitedClient(1, 1 << 20);
             client.write(offer(1), HOUR);
             List<Future<CompletableFuture<?>>> waiting = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -144,7 +149,7 @@ class EventLoopClientTest {
 
     @Test
     void interruptUnblocksOnlyInterruptibleCalls() throws Exception {
-        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+        EventLoopClient client = limitedClient(1, 1 << 20);
         client.write(offer(1), HOUR);
         AtomicReference<CompletableFuture<?>> waiting = new AtomicReference<>();
         Thread thread = new Thread(() -> waiting.set(client.pollWaiting(new QueueAction.Poll("q", 1), HOUR, HOUR)));
@@ -164,7 +169,7 @@ class EventLoopClientTest {
 
     @Test
     void callbackThreadNeverBlocks() {
-        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+        EventLoopClient client = limitedClient(1, 1 << 20);
         client.enterCallbackThread();
         assertThat(client.onCallbackThread()).isTrue();
         client.write(offer(1), HOUR);
@@ -173,7 +178,7 @@ class EventLoopClientTest {
 
     @Test
     void closedNodeRejectsCalls() {
-        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+        EventLoopClient client = limitedClient(1, 1 << 20);
         inbox.closed = true;
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(client.write(offer(1), SECOND)::join).hasCauseInstanceOf(NodeClosedException.class);

@@ -26,7 +26,7 @@ final class ProxyScript implements ClientProxy.Out {
     /** Monotonic time wraps around soon after the start of each test. */
     private static final long START = Long.MAX_VALUE - 30 * MILLI;
 
-    private static final PendingCall.Owner NO_OWNER = PendingCall.Owner.noOp(0);
+    private static final PendingCall.Owner NO_OWNER = () -> 0;
 
     private final List<String> sent = new ArrayList<>();
     private int sessions = 1;
@@ -54,12 +54,11 @@ final class ProxyScript implements ClientProxy.Out {
 
     PendingWrite offerOfBytes(int size, int thread) {
         QueueAction.Offer offer = new QueueAction.Offer("q", List.of(new byte[size]));
-        return submit(new PendingWrite(offer, now, 0, TIMEOUT * MILLI, PendingCall.Owner.noOp(thread)));
+        return submit(new PendingWrite(offer, now, 0, TIMEOUT * MILLI, () -> thread));
     }
 
     PendingWrite offerBy(int thread) {
-        return submit(
-                new PendingWrite(offerOf("by " + thread), now, 0, TIMEOUT * MILLI, PendingCall.Owner.noOp(thread)));
+        return submit(new PendingWrite(offerOf("by " + thread), now, 0, TIMEOUT * MILLI, () -> thread));
     }
 
     PendingWrite poll() {

@@ -226,7 +226,8 @@ public class StateCodecTest {
     private static MapState map(Samples samples, int keyLevel) {
         OrderedMap<ByteKey, StoredValue> entries = OrderedMap.empty();
         for (byte[] key : samples.list(samples::bytes)) {
-            entries = entries.put(new ByteKey(key), new StoredValue(samples.bytes(), samples.number()));
+            entries = entries.put(
+                    new ByteKey(key), new StoredValue(samples.bytes(), samples.number(), StoredValue.NO_DEADLINE));
         }
         long bytes = 0;
         for (var entry : entries) {
