@@ -20,6 +20,7 @@ import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.PeerUpdate;
 import io.ngrid.transport.wire.Ready;
 import io.ngrid.transport.wire.Refused;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -254,18 +255,18 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             onHandshake(handshake);
         } else if (stage == Stage.AGREED && frame instanceof Ready ready) {
             mesh.ready(this, ready.decision());
-        } else if (stage != Stage.OPEN && frame instanceof Refused && snapshotPeer != null) {
-            close("refused by the other end");
         } else if (stage != Stage.OPEN && frame instanceof Refused refused) {
-            mesh.refused(
-                    source() + " there",
-                    new Refusal(
-                            refused.kind(),
-                            address(),
-                            refused.node().equals(ANONYMOUS) ? null : refused.node(),
-                            refused.cluster(),
-                            refused.voters(),
-                            refused.reason()));
+            if (snapshotPeer == null) {
+                mesh.refused(
+                        source() + " there",
+                        new Refusal(
+                                refused.kind(),
+                                address(),
+                                refused.node().equals(ANONYMOUS) ? null : refused.node(),
+                                refused.cluster(),
+                                refused.voters(),
+                                refused.reason()));
+            }
             close("refused by the other end");
         } else {
             throw new FrameException(
@@ -372,13 +373,9 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         if (confirm) {
             write(new Ready(number));
         }
-        stage = Stage.OPEN;
         decision = number;
-        traffic = peer.traffic();
-        traffic.connections.increment();
-        outbound = new OutboundQueue(channel, traffic, mesh.options().maxOutboundBytes());
-        decoder.allowMessages(mesh.options().maxFrameBytes());
-        cancelDeadline();
+        peer.traffic().connections.increment();
+        allowMessages(peer);
     }
 
     void openBulk(PeerState peer) {
@@ -388,6 +385,10 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         if (snapshotPeer == null) {
             write(mesh.handshake().forBulk());
         }
+        allowMessages(peer);
+    }
+
+    private void allowMessages(PeerState peer) {
         stage = Stage.OPEN;
         traffic = peer.traffic();
         outbound = new OutboundQueue(channel, traffic, mesh.options().maxOutboundBytes());
@@ -445,7 +446,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                     new HandshakeCheck.Rejection(
                             Refusal.Kind.MAGIC,
                             "%s received an invalid handshake: %s".formatted(ours.node(), cause.getMessage())));
-        } else if (cause instanceof java.io.IOException || cause.getCause() instanceof RejectedExecutionException) {
+        } else if (cause instanceof IOException || cause.getCause() instanceof RejectedExecutionException) {
             close(String.valueOf(cause.getMessage()));
         } else {
             Object other = remoteHandshake == null ? channel.remoteAddress() : remoteHandshake.node();

@@ -30,15 +30,15 @@ final class ConnectionArbiter {
      * @param candidate a connection that has completed its handshake and, if it is inbound, that the peer has requested
      * @param open the open connection to the peer, or null
      * @param seen for an inbound candidate, the highest decision that the peer had seen when it made the request
-     * @param underWay whether an outbound connection to that peer is in its handshake
+     * @param dialing whether an outbound connection to that peer is in its handshake
      */
-    static Action decide(Connection candidate, @Nullable Connection open, long seen, boolean underWay) {
+    static Action decide(Connection candidate, @Nullable Connection open, long seen, boolean dialing) {
         boolean outbound = candidate.dialer() != null;
         if (open != null && open.sameInstance(candidate)) {
             // A peer that saw the decision for the open connection but requests another has lost the first.
             return !outbound && seen >= open.decision() ? Action.OPEN : Action.CLOSE;
         }
-        return !outbound && underWay && open == null ? Action.HOLD : Action.OPEN;
+        return !outbound && dialing && open == null ? Action.HOLD : Action.OPEN;
     }
 
     /**

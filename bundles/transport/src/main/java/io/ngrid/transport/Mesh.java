@@ -308,8 +308,8 @@ final class Mesh {
     }
 
     private void decide(PeerState peer, Connection connection, long seen) {
-        boolean underWay = ConnectionArbiter.isDialing(pending, peer);
-        switch (ConnectionArbiter.decide(connection, peer.open(), seen, underWay)) {
+        boolean dialing = ConnectionArbiter.isDialing(pending, peer);
+        switch (ConnectionArbiter.decide(connection, peer.open(), seen, dialing)) {
             case OPEN -> open(peer, connection, ++decisions);
             case HOLD -> hold(peer, connection);
             case CLOSE -> connection.close("connected already");
@@ -467,16 +467,19 @@ final class Mesh {
 
     void reconnect() {
         refusals.clear();
-        List.copyOf(pending).forEach(connection -> connection.close("reconnect"));
-        forEachOpen(open -> open.close("reconnect"));
+        closeAll("reconnect");
         dialers.restart();
     }
 
     void close() {
         closed = true;
         dialers.close();
-        List.copyOf(pending).forEach(connection -> connection.close("this node is closing"));
-        forEachOpen(open -> open.close("this node is closing"));
+        closeAll("this node is closing");
+    }
+
+    private void closeAll(String reason) {
+        List.copyOf(pending).forEach(connection -> connection.close(reason));
+        forEachOpen(open -> open.close(reason));
     }
 
     private void met(Dialer dialer, Member member, boolean self) {

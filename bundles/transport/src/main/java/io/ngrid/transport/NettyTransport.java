@@ -42,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,7 +65,6 @@ final class NettyTransport implements Transport {
     private boolean closed; // guarded by this
     private @Nullable ManualLoop manualLoop; // set before anything starts, or never
     private volatile @Nullable Mesh mesh;
-    private volatile @Nullable SecurityPolicy security;
 
     NettyTransport(TransportOptions options, TransportListener listener) {
         this(options, listener, NioSocketChannel::new, Thread::new);
@@ -144,7 +144,7 @@ final class NettyTransport implements Transport {
         }
         running = started;
         SecurityPolicy policy = SecurityPolicy.of(options, tls);
-        security = policy;
+
         LocalEndpoint local = new LocalEndpoint(options, started.port(), UUID.randomUUID(), timing, loop, policy);
         Mesh created = new Mesh(
                 local,
@@ -429,15 +429,15 @@ final class NettyTransport implements Transport {
 
     @Override
     public String refusedCredentials() {
-        SecurityPolicy current = security;
-        NodeTls tls = current == null ? null : current.tls();
+        Mesh current = mesh;
+        NodeTls tls = current == null ? null : current.security().tls();
         return tls == null ? "" : tls.refusal();
     }
 
     @Override
     public long failedHandshakes() {
-        SecurityPolicy current = security;
-        return current == null ? 0 : current.throttle().failures();
+        Mesh current = mesh;
+        return current == null ? 0 : current.security().throttle().failures();
     }
 
     /** For tests. */
@@ -459,7 +459,7 @@ final class NettyTransport implements Transport {
                 : run.loop().submit(current::connections).awaitUninterruptibly().getNow();
     }
 
-    private synchronized void onLoop(java.util.function.Consumer<Mesh> action) {
+    private synchronized void onLoop(Consumer<Mesh> action) {
         Mesh current = mesh;
         if (running != null && current != null && !closed) {
             running.loop().execute(() -> action.accept(current));
@@ -500,14 +500,12 @@ final class NettyTransport implements Transport {
         ManualLoop manual = manualLoop;
         if (manual != null) {
             manual.shutdown();
-            run.lookup().close();
-            run.workers().close();
-            return;
+        } else {
+            run.loop().shutdownGracefully(0, CLOSE_SECONDS / 2, TimeUnit.SECONDS);
         }
-        run.loop().shutdownGracefully(0, CLOSE_SECONDS / 2, TimeUnit.SECONDS);
         run.lookup().close();
         run.workers().close();
-        if (!Threads.join(run.thread(), CLOSE_SECONDS)) {
+        if (manual == null && !Threads.join(run.thread(), CLOSE_SECONDS)) {
             LOG.warn("thread {} has not ended within {} s", run.thread().getName(), CLOSE_SECONDS);
         }
     }

@@ -322,7 +322,7 @@ final class FormationSim {
         }
 
         Peer peer() {
-            return new Peer(new NodeInfo(id(), "host-" + number, 7400), storage, cluster());
+            return new Peer(new NodeInfo(id(), "host-" + number, 7400), storage, cluster(), FeatureLevel.FIRST);
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
@@ -113,7 +114,7 @@ class FormationTest {
     }
 
     private static Peer peer(Member member, ClusterId cluster) {
-        return new Peer(new NodeInfo(member.node(), "host", 7400), member.storage(), cluster);
+        return new Peer(new NodeInfo(member.node(), "host", 7400), member.storage(), cluster, FeatureLevel.FIRST);
     }
 
     @Test
@@ -384,7 +385,7 @@ class FormationTest {
         FormationCore core = highestOfTwo();
         Member one = SimCluster.member(1);
         core.handle(new FormationEvent.Disconnected(one), 0);
-        Peer moved = new Peer(new NodeInfo(one.node(), "elsewhere", 9999), one.storage(), null);
+        Peer moved = new Peer(new NodeInfo(one.node(), "elsewhere", 9999), one.storage(), null, FeatureLevel.FIRST);
         core.handle(new FormationEvent.Connected(moved), 0);
         FormationNotice notice = toTwo(List.of(one.node(), SimCluster.member(2).node()));
         assertThat(core.handle(new FormationEvent.Received(one, notice), 0).get(0))

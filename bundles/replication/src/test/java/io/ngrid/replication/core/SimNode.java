@@ -72,7 +72,7 @@ final class SimNode {
         epoch = newEpoch;
         leading = true;
         cluster.invariants.onLeader(this);
-        handle(new ReplicationEvent.Lead(newEpoch));
+        handle(new ReplicationEvent.Lead(newEpoch, 0, null));
     }
 
     void follow(long newEpoch, @Nullable NodeId leader) {

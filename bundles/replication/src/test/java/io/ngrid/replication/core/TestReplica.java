@@ -109,7 +109,7 @@ final class TestReplica {
     }
 
     List<ReplicationEffect> lead(long epoch) {
-        return handle(new ReplicationEvent.Lead(epoch));
+        return handle(new ReplicationEvent.Lead(epoch, 0, null));
     }
 
     List<ReplicationEffect> connect(Member... peers) {

@@ -23,16 +23,7 @@ public sealed interface ReplicationEvent {
      * @param logTime the minimum log time of the no-op [T3]
      * @param start the no-op's payload, or null for none
      */
-    record Lead(long epoch, long logTime, @Nullable EpochStart start) implements ReplicationEvent {
-        /**
-         * Becomes the leader with the log time that the core has measured.
-         *
-         * @param epoch the epoch, already persisted
-         */
-        public Lead(long epoch) {
-            this(epoch, 0, null);
-        }
-    }
+    record Lead(long epoch, long logTime, @Nullable EpochStart start) implements ReplicationEvent {}
 
     /**
      * This node is a follower or candidate. Must be reported once at startup and for <b>every</b> epoch increase,

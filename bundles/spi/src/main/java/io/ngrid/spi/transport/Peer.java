@@ -17,16 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Peer(
         NodeInfo info, StorageId storage, @Nullable ClusterId cluster, int knownLevel) {
-    /**
-     * A node that reports no feature level.
-     *
-     * @param info its ID and address
-     * @param storage its storage ID
-     * @param cluster its cluster, or null while it has none
-     */
-    public Peer(NodeInfo info, StorageId storage, @Nullable ClusterId cluster) {
-        this(info, storage, cluster, FeatureLevel.FIRST);
-    }
 
     /**
      * The peer's node ID and storage ID.

@@ -38,41 +38,4 @@ public record TransportOptions(
 
     /** Default of {@code maxOutboundBytes}: 32 MiB. */
     public static final int DEFAULT_MAX_OUTBOUND_BYTES = 32 << 20;
-
-    /**
-     * Settings without TLS.
-     *
-     * @param cluster see the record
-     * @param node see the record
-     * @param host see the record
-     * @param port see the record
-     * @param peers see the record
-     * @param identity see the record
-     * @param electionTimeoutNanos see the record
-     * @param maxFrameBytes see the record
-     * @param maxOutboundBytes see the record
-     */
-    public TransportOptions(
-            String cluster,
-            NodeId node,
-            String host,
-            int port,
-            List<PeerAddress> peers,
-            Supplier<LocalIdentity> identity,
-            long electionTimeoutNanos,
-            int maxFrameBytes,
-            int maxOutboundBytes) {
-        this(
-                cluster,
-                node,
-                host,
-                port,
-                peers,
-                identity,
-                electionTimeoutNanos,
-                maxFrameBytes,
-                maxOutboundBytes,
-                Tls.NONE,
-                false);
-    }
 }

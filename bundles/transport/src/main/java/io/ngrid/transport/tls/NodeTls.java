@@ -68,11 +68,6 @@ public final class NodeTls {
         return new NodeTls(node, host, settings, workers);
     }
 
-    /** Reads the files of a node whose host is unknown. */
-    public static NodeTls open(NodeId node, Tls settings, Executor workers) throws IOException {
-        return open(node, null, settings, workers);
-    }
-
     /** Creates the TLS handler for one connection. */
     public SslHandler handler(boolean client) {
         SslHandler handler = new SslHandler(credentials.engine(client), false, workers);

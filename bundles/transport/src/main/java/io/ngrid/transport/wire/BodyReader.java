@@ -7,10 +7,12 @@ import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StateHash;
+import io.ngrid.spi.message.ClockReport;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +79,21 @@ final class BodyReader {
         return (int) count;
     }
 
+    /** Reads a count, followed by that many elements. */
+    <T> List<T> list(int minBytesEach, Supplier<T> element) {
+        int count = count(minBytesEach);
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(element.get());
+        }
+        return List.copyOf(elements);
+    }
+
+    /** Reads the one-byte code of an enum constant. */
+    <T> T code(IntFunction<T> lookup) {
+        return checked(() -> lookup.apply(u8()));
+    }
+
     UUID uuid() {
         require(16, "UUID");
         return new UUID(in.readLong(), in.readLong());
@@ -114,6 +131,14 @@ final class BodyReader {
         return value;
     }
 
+    long logTime() {
+        long time = number();
+        if (time > ClockReport.MAX_TIME) {
+            throw new FrameException("a log time is " + time + ", expected 0 to " + ClockReport.MAX_TIME);
+        }
+        return time;
+    }
+
     LogPosition position() {
         return new LogPosition(epoch(), number());
     }
@@ -136,12 +161,7 @@ final class BodyReader {
     }
 
     List<NodeId> nodes() {
-        int count = count(2);
-        List<NodeId> nodes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            nodes.add(node());
-        }
-        return List.copyOf(nodes);
+        return list(2, this::node);
     }
 
     NodeInfo address() {
@@ -152,12 +172,7 @@ final class BodyReader {
     }
 
     List<NodeInfo> addresses() {
-        int count = count(6);
-        List<NodeInfo> addresses = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            addresses.add(address());
-        }
-        return List.copyOf(addresses);
+        return list(6, this::address);
     }
 
     @Nullable

@@ -9,6 +9,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StateHash;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of a frame body. */
@@ -49,6 +50,13 @@ final class BodyWriter {
         return this;
     }
 
+    /** Writes a count, followed by the elements. */
+    <T> BodyWriter list(List<T> values, Consumer<T> element) {
+        varint(values.size());
+        values.forEach(element);
+        return this;
+    }
+
     BodyWriter uuid(UUID value) {
         out.writeLong(value.getMostSignificantBits());
         out.writeLong(value.getLeastSignificantBits());
@@ -86,9 +94,7 @@ final class BodyWriter {
     }
 
     BodyWriter nodes(List<NodeId> values) {
-        varint(values.size());
-        values.forEach(this::node);
-        return this;
+        return list(values, this::node);
     }
 
     BodyWriter address(NodeInfo value) {
@@ -96,9 +102,7 @@ final class BodyWriter {
     }
 
     BodyWriter addresses(List<NodeInfo> values) {
-        varint(values.size());
-        values.forEach(this::address);
-        return this;
+        return list(values, this::address);
     }
 
     BodyWriter clusterOrNone(@Nullable ClusterId value) {

@@ -3,7 +3,6 @@ package io.ngrid.transport.wire;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A log entry within a frame body. It has no version field; the body's version applies. */
@@ -22,28 +21,21 @@ final class EntryLayout {
     }
 
     static LogEntry read(BodyReader in) {
-        return new LogEntry(in.number(), in.epoch(), in.number(), kind(in.u8()), in.bytes());
+        return new LogEntry(in.number(), in.epoch(), in.number(), in.code(EntryKind::of), in.bytes());
     }
 
     static void writeAll(List<LogEntry> entries, BodyWriter out) {
-        out.varint(entries.size());
-        for (LogEntry entry : entries) {
-            write(entry, out);
-        }
+        out.list(entries, entry -> write(entry, out));
     }
 
     /** Reads and validates the entries that follow a position and were sent in an epoch. */
     static List<LogEntry> readAll(BodyReader in, long epoch, LogPosition previous) {
-        int count = in.count(MIN_BYTES);
-        List<LogEntry> entries = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            entries.add(read(in));
-        }
+        List<LogEntry> entries = in.list(MIN_BYTES, () -> read(in));
         String fault = LogEntry.findViolation(epoch, previous, entries);
         if (fault != null) {
             throw new FrameException("invalid entries: " + fault);
         }
-        return List.copyOf(entries);
+        return entries;
     }
 
     /** Estimates the size of a body with these entries. */
@@ -53,9 +45,5 @@ final class EntryLayout {
             size += entry.size();
         }
         return (int) Math.min(size, Integer.MAX_VALUE);
-    }
-
-    private static EntryKind kind(int code) {
-        return BodyReader.checked(() -> EntryKind.of(code));
     }
 }

@@ -6,6 +6,8 @@ package io.ngrid.transport.wire;
  * @param <F> the type that it encodes
  */
 interface Layout<F> {
+    int DEFAULT_SIZE_HINT = 256;
+
     /** Writes all fields, version first. */
     void write(F value, BodyWriter out);
 
@@ -18,6 +20,6 @@ interface Layout<F> {
 
     /** Estimates how many bytes {@link #write} will write. */
     default int sizeHint(F value) {
-        return 256;
+        return DEFAULT_SIZE_HINT;
     }
 }

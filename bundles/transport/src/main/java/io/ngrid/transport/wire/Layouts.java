@@ -1,5 +1,6 @@
 package io.ngrid.transport.wire;
 
+import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.ClockReport;
@@ -15,33 +16,144 @@ import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.message.StorageHistories;
+import io.ngrid.spi.transport.Refusal;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The table of all frames: type, class and layout. The only place that maps a type read from the network to code. */
 final class Layouts {
+    private static final int MAX_REASON_BYTES = 4096;
+
+    /** One byte each for epoch and index. */
+    private static final int MIN_POSITION_BYTES = 2;
+
     private static final Map<Class<?>, Entry<?>> BY_CLASS = new HashMap<>();
     private static final Map<FrameType, Entry<?>> BY_TYPE = new HashMap<>();
 
     static {
         add(FrameType.HANDSHAKE, Handshake.class, new HandshakeLayout());
-        add(FrameType.READY, Ready.class, new ReadyLayout());
-        add(FrameType.REFUSED, Refused.class, new RefusedLayout());
-        add(FrameType.PEER_UPDATE, PeerUpdate.class, new PeerUpdateLayout());
+        add(
+                FrameType.READY,
+                Ready.class,
+                new SimpleLayout<>((value, out) -> out.varint(value.decision()), in -> new Ready(in.varint())));
+        add(
+                FrameType.REFUSED,
+                Refused.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.u8(value.kind().code())
+                                .node(value.node())
+                                .clusterOrNone(value.cluster())
+                                .nodes(value.voters())
+                                .string(value.reason()),
+                        in -> new Refused(
+                                in.code(Refusal.Kind::of),
+                                in.node(),
+                                in.clusterOrNone(),
+                                in.nodes(),
+                                in.string(MAX_REASON_BYTES))));
+        add(
+                FrameType.PEER_UPDATE,
+                PeerUpdate.class,
+                new SimpleLayout<>((value, out) -> out.addresses(value.peers()), in -> new PeerUpdate(in.addresses())));
         add(FrameType.HEARTBEAT, Heartbeat.class, new HeartbeatLayout());
-        add(FrameType.ELECTION_REQUEST, ElectionRequest.class, new ElectionRequestLayout());
-        add(FrameType.ELECTION_RESPONSE, ElectionResponse.class, new ElectionResponseLayout());
-        add(FrameType.LOG_FETCH, LogFetch.class, new LogFetchLayout());
+        add(
+                FrameType.ELECTION_REQUEST,
+                ElectionRequest.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.bool(value.preVote())
+                                .varint(value.epoch())
+                                .position(value.last())
+                                .varint(value.attempt())
+                                .bool(value.transfer()),
+                        in -> new ElectionRequest(in.bool(), in.epoch(), in.position(), in.number(), in.bool())));
+        add(
+                FrameType.ELECTION_RESPONSE,
+                ElectionResponse.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.bool(value.preVote())
+                                .varint(value.requestEpoch())
+                                .varint(value.attempt())
+                                .bool(value.granted())
+                                .varint(value.epoch()),
+                        in -> new ElectionResponse(in.bool(), in.epoch(), in.number(), in.bool(), in.epoch())));
+        add(
+                FrameType.LOG_FETCH,
+                LogFetch.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.number())
+                                .varint(value.maxBytes())
+                                .list(value.ends(), out::position),
+                        in -> BodyReader.checked(() ->
+                                new LogFetch(in.number(), in.number(), in.list(MIN_POSITION_BYTES, in::position)))));
         add(FrameType.LOG_ENTRIES, LogEntries.class, new LogEntriesLayout());
-        add(FrameType.LEADERSHIP_TRANSFER, LeadershipTransfer.class, new LeadershipTransferLayout());
-        add(FrameType.CLOCK_REPORT, ClockReport.class, new ClockReportLayout());
+        add(
+                FrameType.LEADERSHIP_TRANSFER,
+                LeadershipTransfer.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.epoch())
+                                .varint(value.attempt())
+                                .bool(value.declined()),
+                        in -> new LeadershipTransfer(in.epoch(), in.number(), in.bool())));
+        add(
+                FrameType.CLOCK_REPORT,
+                ClockReport.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.epoch())
+                                .varint(value.measured())
+                                .varint(value.syncedEpoch())
+                                .varint(value.timeline())
+                                .varint(value.estimate())
+                                .bool(value.running()),
+                        in -> new ClockReport(
+                                in.epoch(), in.logTime(), in.epoch(), in.epoch(), in.logTime(), in.bool())));
         add(FrameType.REPLICATION_REQUEST, ReplicationRequest.class, new ReplicationRequestLayout());
-        add(FrameType.REPLICATION_ACK, ReplicationAck.class, new ReplicationAckLayout());
-        add(FrameType.SNAPSHOT_CHUNK, SnapshotChunk.class, new SnapshotChunkLayout());
-        add(FrameType.SNAPSHOT_ACK, SnapshotAck.class, new SnapshotAckLayout());
-        add(FrameType.CLIENT_REQUEST, ClientRequest.class, new ClientRequestLayout());
-        add(FrameType.CLIENT_RESPONSE, ClientResponse.class, new ClientResponseLayout());
+        add(
+                FrameType.REPLICATION_ACK,
+                ReplicationAck.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.epoch())
+                                .uuid(value.storage().value())
+                                .bool(value.accepted())
+                                .varint(value.index())
+                                .varint(value.requestIndex()),
+                        in -> new ReplicationAck(
+                                in.epoch(), new StorageId(in.uuid()), in.bool(), in.number(), in.number())));
+        add(
+                FrameType.SNAPSHOT_CHUNK,
+                SnapshotChunk.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.epoch())
+                                .position(value.snapshot())
+                                .varint(value.checkpointLength())
+                                .varint(value.position())
+                                .bytes(value.bytes()),
+                        in -> new SnapshotChunk(in.epoch(), in.position(), in.number(), in.number(), in.bytes()),
+                        value -> value.bytes().length + 64));
+        add(
+                FrameType.SNAPSHOT_ACK,
+                SnapshotAck.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.epoch())
+                                .position(value.snapshot())
+                                .varint(value.position())
+                                .u8(value.outcome().code()),
+                        in -> new SnapshotAck(
+                                in.epoch(), in.position(), in.number(), in.code(SnapshotAck.Outcome::of))));
+        add(
+                FrameType.CLIENT_REQUEST,
+                ClientRequest.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.bytes(value.body()),
+                        in -> new ClientRequest(in.bytes()),
+                        value -> value.body().length + 16));
+        add(
+                FrameType.CLIENT_RESPONSE,
+                ClientResponse.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.bytes(value.body()),
+                        in -> new ClientResponse(in.bytes()),
+                        value -> value.body().length + 16));
         add(FrameType.FORMATION, FormationNotice.class, new FormationLayout());
         add(FrameType.STORAGE_HISTORIES, StorageHistories.class, new StorageHistoriesLayout());
     }

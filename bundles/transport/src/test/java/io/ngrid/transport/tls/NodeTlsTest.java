@@ -28,7 +28,7 @@ class NodeTlsTest {
     Path files;
 
     private static NodeTls open(Tls settings) throws IOException {
-        return NodeTls.open(NODE, settings, Runnable::run);
+        return NodeTls.open(NODE, null, settings, Runnable::run);
     }
 
     private static X509Certificate certificate(Path directory, String name) throws IOException {
