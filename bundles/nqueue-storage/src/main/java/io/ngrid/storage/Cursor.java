@@ -23,10 +23,6 @@ final class Cursor {
         return head;
     }
 
-    int ranges() {
-        return ranges.size();
-    }
-
     boolean isConsumed(long sequence) {
         Map.Entry<Long, Long> range = ranges.floorEntry(sequence);
         return sequence < head || (range != null && sequence <= range.getValue());

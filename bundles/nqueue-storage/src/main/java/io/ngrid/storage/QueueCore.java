@@ -10,6 +10,7 @@ import io.ngrid.storage.file.SlotFile;
 import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
+import io.ngrid.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -61,7 +62,7 @@ final class QueueCore {
         this.cursor = Cursor.decode(CURSOR, consumed);
         this.tail = new ElementCache(options.cacheBytes(), 0);
         this.store = new QueueStore(
-                disk,
+                new SegmentFiles(disk, QueueStore.MAX_IDLE_FILES),
                 SEGMENTS,
                 0,
                 seed,

@@ -136,16 +136,11 @@ final class QueueVerifier {
     }
 
     private void count(QueueSegment segment) throws IOException {
-        for (long sequence = segment.first(); sequence <= segment.last(); ) {
-            List<Element> page = new ArrayList<>();
-            segment.range(sequence, 1 << 20, Element::new, page);
-            page.stream().filter(e -> !cursor.isConsumed(e.sequence())).forEach(e -> {
+        segment.forEach(1 << 20, (sequence, time, body) -> {
+            if (!cursor.isConsumed(sequence)) {
                 elements++;
-                bytes += e.body().length;
-            });
-            sequence = page.isEmpty()
-                    ? segment.last() + 1
-                    : page.get(page.size() - 1).sequence() + 1;
-        }
+                bytes += body.length;
+            }
+        });
     }
 }

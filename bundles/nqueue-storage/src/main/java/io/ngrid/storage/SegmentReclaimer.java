@@ -6,8 +6,6 @@ import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,25 +56,18 @@ final class SegmentReclaimer {
      * @return the total size of the live elements
      */
     long recount(QueueSegment segment) throws IOException {
-        long live = segment.count();
-        long liveBytes = segment.bytes();
-        if (live > 0 && cursor.mayHaveConsumed(segment.first(), segment.last())) {
-            for (long at = segment.first(); at <= segment.last(); ) {
-                List<Element> page = new ArrayList<>();
-                segment.range(at, pageBytes, Element::new, page);
-                for (Element element : page) {
-                    if (cursor.isConsumed(element.sequence())) {
-                        live--;
-                        liveBytes -= element.body().length;
-                    }
+        long[] live = {segment.count()};
+        long[] liveBytes = {segment.bytes()};
+        if (live[0] > 0 && cursor.mayHaveConsumed(segment.first(), segment.last())) {
+            segment.forEach(pageBytes, (sequence, time, body) -> {
+                if (cursor.isConsumed(sequence)) {
+                    live[0]--;
+                    liveBytes[0] -= body.length;
                 }
-                at = page.isEmpty()
-                        ? segment.last() + 1
-                        : page.get(page.size() - 1).sequence() + 1;
-            }
+            });
         }
-        segment.setLive(live);
-        return liveBytes;
+        segment.setLive(live[0]);
+        return liveBytes[0];
     }
 
     /**

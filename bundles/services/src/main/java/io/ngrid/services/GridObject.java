@@ -206,7 +206,7 @@ final class GridObject<S> {
 
     private synchronized Hashtable<String, Object> properties(@Nullable NGridNode node) {
         Hashtable<String, Object> properties = new Hashtable<>();
-        properties.put(kind.nameProperty(), name);
+        properties.put("ngrid." + kind.label(), name);
         if (effective != null) {
             properties.put("ngrid.codec", kind.codecs(effective.settings()));
         }

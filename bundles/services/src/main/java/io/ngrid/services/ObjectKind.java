@@ -21,25 +21,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of the settings
  */
-interface ObjectKind<S> {
-    ObjectKind<QueueSettings> QUEUE = new QueueKind();
-    ObjectKind<MapSettings> MAP = new MapKind();
+abstract class ObjectKind<S> {
+    static final ObjectKind<QueueSettings> QUEUE = new QueueKind();
+    static final ObjectKind<MapSettings> MAP = new MapKind();
 
-    /** "queue" or "map", for messages. */
-    String label();
+    private final String label;
+    private final Class<?> service;
 
-    Class<?> service();
+    private ObjectKind(String label, Class<?> service) {
+        this.label = label;
+        this.service = service;
+    }
 
-    /** The service property that holds the name. */
-    String nameProperty();
+    /** Returns "queue" or "map". */
+    final String label() {
+        return label;
+    }
 
-    String name(S settings);
+    final Class<?> service() {
+        return service;
+    }
+
+    abstract String name(S settings);
 
     /** The value of the service property ngrid.codec. */
-    Object codecs(S settings);
+    abstract Object codecs(S settings);
 
     /** Returns the settings of all objects of this kind that the node knows. */
-    List<S> list(NGridNode node);
+    abstract List<S> list(NGridNode node);
 
     /**
      * Merges the settings of a file with those of the cluster. The cluster's take precedence, except that the file may
@@ -47,7 +56,7 @@ interface ObjectKind<S> {
      *
      * @throws ConfigurationException if neither class list is a prefix of the other
      */
-    S merge(S file, S cluster, String source);
+    abstract S merge(S file, S cluster, String source);
 
     /**
      * Opens the object on a node, with codecs for one bundle. Class lists come from the file if there is one, so that a
@@ -55,19 +64,16 @@ interface ObjectKind<S> {
      *
      * @throws CodecException if the settings name an unknown codec or a class that is not visible to the bundle
      */
-    Object open(NGridNode node, S settings, @Nullable S file, ClientBundle client);
+    abstract Object open(NGridNode node, S settings, @Nullable S file, ClientBundle client);
 
     /** Creates the object in the cluster or extends its classes. Blocks until the cluster responds. */
-    void create(NGridNode node, S settings);
-
-    /** Returns the settings as the cluster records them, without the class renames declared in the file. */
-    S stored(S settings);
+    abstract void create(NGridNode node, S settings);
 
     /** Returns the settings of the file that are not in effect. Unset delivery and TTL settings are not differences. */
-    SettingsDiff differences(S file, S effective);
+    abstract SettingsDiff differences(S file, S effective);
 
     /** Returns the longer of two class lists, using the recorded names. One list must be a prefix of the other. */
-    default List<String> merge(String name, String key, List<String> file, List<String> cluster, String source) {
+    final List<String> merge(String name, String key, List<String> file, List<String> cluster, String source) {
         for (int i = 0; i < Math.min(file.size(), cluster.size()); i++) {
             ClassEntry entry = ClassEntry.of(file.get(i));
             if (!entry.isStoredAs(cluster.get(i))) {
@@ -98,39 +104,28 @@ interface ObjectKind<S> {
                 : Codecs.withClassNames(codec, ClassEntry.stored(entries));
     }
 
-    final class QueueKind implements ObjectKind<QueueSettings> {
-        @Override
-        public String label() {
-            return "queue";
+    private static final class QueueKind extends ObjectKind<QueueSettings> {
+        QueueKind() {
+            super("queue", DistributedQueue.class);
         }
 
         @Override
-        public Class<?> service() {
-            return DistributedQueue.class;
-        }
-
-        @Override
-        public String nameProperty() {
-            return "ngrid.queue";
-        }
-
-        @Override
-        public String name(QueueSettings settings) {
+        String name(QueueSettings settings) {
             return settings.name();
         }
 
         @Override
-        public Object codecs(QueueSettings settings) {
+        Object codecs(QueueSettings settings) {
             return settings.codec();
         }
 
         @Override
-        public List<QueueSettings> list(NGridNode node) {
+        List<QueueSettings> list(NGridNode node) {
             return node.queues();
         }
 
         @Override
-        public QueueSettings merge(QueueSettings file, QueueSettings cluster, String source) {
+        QueueSettings merge(QueueSettings file, QueueSettings cluster, String source) {
             List<String> classes = file.codec().equals(cluster.codec())
                     ? merge(file.name(), "classes", file.classes(), cluster.classes(), source)
                     : cluster.classes();
@@ -141,23 +136,23 @@ interface ObjectKind<S> {
         }
 
         @Override
-        public Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, ClientBundle client) {
+        Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, ClientBundle client) {
             QueueSettings classSource = file != null && file.codec().equals(settings.codec()) ? file : settings;
             return node.queue(stored(settings), codec(client, settings.codec(), classSource.classes()));
         }
 
         @Override
-        public void create(NGridNode node, QueueSettings settings) {
+        void create(NGridNode node, QueueSettings settings) {
             node.queue(stored(settings), Codecs.bytes()).sizeAsLong(); // any call creates the queue
         }
 
-        @Override
-        public QueueSettings stored(QueueSettings settings) {
+        /** Returns the settings as the cluster records them, without the class renames declared in the file. */
+        private static QueueSettings stored(QueueSettings settings) {
             return settings.withClasses(ClassEntry.stored(settings.classes()));
         }
 
         @Override
-        public SettingsDiff differences(QueueSettings file, QueueSettings effective) {
+        SettingsDiff differences(QueueSettings file, QueueSettings effective) {
             DeliverySettings existing = effective.deliveries();
             DeliverySettings requested = file.deliveries().orElse(existing);
             return new SettingsDiff(label(), file.name())
@@ -190,39 +185,28 @@ interface ObjectKind<S> {
         }
     }
 
-    final class MapKind implements ObjectKind<MapSettings> {
-        @Override
-        public String label() {
-            return "map";
+    private static final class MapKind extends ObjectKind<MapSettings> {
+        MapKind() {
+            super("map", DistributedMap.class);
         }
 
         @Override
-        public Class<?> service() {
-            return DistributedMap.class;
-        }
-
-        @Override
-        public String nameProperty() {
-            return "ngrid.map";
-        }
-
-        @Override
-        public String name(MapSettings settings) {
+        String name(MapSettings settings) {
             return settings.name();
         }
 
         @Override
-        public Object codecs(MapSettings settings) {
+        Object codecs(MapSettings settings) {
             return List.of(settings.keyCodec(), settings.valueCodec());
         }
 
         @Override
-        public List<MapSettings> list(NGridNode node) {
+        List<MapSettings> list(NGridNode node) {
             return node.maps();
         }
 
         @Override
-        public MapSettings merge(MapSettings file, MapSettings cluster, String source) {
+        MapSettings merge(MapSettings file, MapSettings cluster, String source) {
             List<String> keys = file.keyCodec().equals(cluster.keyCodec())
                     ? merge(file.name(), "key.classes", file.keyClasses(), cluster.keyClasses(), source)
                     : cluster.keyClasses();
@@ -234,7 +218,7 @@ interface ObjectKind<S> {
         }
 
         @Override
-        public Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, ClientBundle client) {
+        Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, ClientBundle client) {
             MapSettings keys = file != null && file.keyCodec().equals(settings.keyCodec()) ? file : settings;
             MapSettings values = file != null && file.valueCodec().equals(settings.valueCodec()) ? file : settings;
             return node.map(
@@ -244,12 +228,12 @@ interface ObjectKind<S> {
         }
 
         @Override
-        public void create(NGridNode node, MapSettings settings) {
+        void create(NGridNode node, MapSettings settings) {
             node.map(stored(settings), Codecs.bytes(), Codecs.bytes()).sizeAsLong();
         }
 
-        @Override
-        public MapSettings stored(MapSettings settings) {
+        /** Returns the settings as the cluster records them, without the class renames declared in the file. */
+        private static MapSettings stored(MapSettings settings) {
             return new MapSettings(
                     settings.name(),
                     settings.keyCodec(),
@@ -260,7 +244,7 @@ interface ObjectKind<S> {
         }
 
         @Override
-        public SettingsDiff differences(MapSettings file, MapSettings effective) {
+        SettingsDiff differences(MapSettings file, MapSettings effective) {
             return new SettingsDiff(label(), file.name())
                     .compare(
                             "key.codec",

@@ -4,19 +4,16 @@ import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
 @Command(scope = "ngrid", name = "log-verify", description = "Verifies all files of this node without changing them")
-public final class LogVerifyCommand extends NodeCommand {
-    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
-    private boolean noFormat;
+public final class LogVerifyCommand extends TableCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
         StorageReport report = node.verify();
-        Tables.files(report).print(out, !noFormat);
+        printTable(Tables.files(report), out);
         if (report.corrupt() > 0) {
             throw new IllegalStateException(report.summary() + ". " + StorageReport.WAYS_OUT);
         }

@@ -1,6 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
@@ -23,10 +22,7 @@ public final class MapDeleteCommand extends ConfirmedCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        NodeStatus.MapView existing = node.statusNow().maps().stream()
-                .filter(view -> view.name().equals(map))
-                .findAny()
-                .orElseThrow(() -> new NotExecutedException("there is no map " + map));
+        NodeStatus.MapView existing = find("map", map, node.statusNow().maps(), NodeStatus.MapView::name);
         confirm(
                 "Delete map " + map + " with " + existing.size() + " entries on all nodes",
                 () -> node.node().deleteMap(map, true),

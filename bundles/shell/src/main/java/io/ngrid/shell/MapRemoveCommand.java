@@ -4,15 +4,11 @@ import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
 @Command(scope = "ngrid", name = "map-remove", description = "Removes an entry from a map and shows its value")
-public final class MapRemoveCommand extends NodeCommand {
-    @Argument(index = 0, name = "map", required = true, description = "Name of the map")
-    @Completion(MapNameCompleter.class)
-    private String map;
+public final class MapRemoveCommand extends MapCommand {
 
     @Argument(index = 1, name = "key", required = true, description = "The key")
     private String key;

@@ -1,7 +1,6 @@
 package io.ngrid.shell;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
@@ -28,10 +27,7 @@ public final class MapSetCommand extends MapSettingsCommand {
     @Override
     void run(NodeView node, PrintStream out) {
         node.statusNow(); // catch up first, so that a recent change on another node is not overwritten
-        MapSettings current = node.node().maps().stream()
-                .filter(settings -> settings.name().equals(map))
-                .findAny()
-                .orElseThrow(() -> new NotExecutedException("there is no map " + map));
+        MapSettings current = find("map", map, node.node().maps(), MapSettings::name);
         MapSettings next = applyOptions(current);
         node.node().changeMap(next);
         out.println(next.equals(current) ? "nothing to change" : "changed");

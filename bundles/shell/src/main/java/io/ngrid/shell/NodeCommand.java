@@ -1,9 +1,12 @@
 package io.ngrid.shell;
 
 import io.ngrid.api.NGridException;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.TextOperations;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.apache.karaf.shell.api.action.Action;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
@@ -102,6 +106,22 @@ abstract class NodeCommand implements Action {
     static TextOperations text(NodeView node) {
         node.statusNow();
         return new TextOperations(node.node());
+    }
+
+    static NodeStatus.QueueView findQueue(NodeStatus status, String name) {
+        return find("queue", name, status.queues(), NodeStatus.QueueView::name);
+    }
+
+    static QueueSettings findQueueSettings(NodeView node, String name) {
+        return find("queue", name, node.node().queues(), QueueSettings::name);
+    }
+
+    /** Looks up a queue or map by name, and fails the command if it does not exist. */
+    static <T> T find(String kind, String name, List<T> candidates, Function<T, String> nameOf) {
+        return candidates.stream()
+                .filter(candidate -> nameOf.apply(candidate).equals(name))
+                .findAny()
+                .orElseThrow(() -> new NotExecutedException("there is no " + kind + " " + name));
     }
 
     /** Prints a line with its control characters escaped, because it may contain user data. */

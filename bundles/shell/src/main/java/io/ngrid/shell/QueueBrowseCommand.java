@@ -2,18 +2,13 @@ package io.ngrid.shell;
 
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
-import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
 @Command(scope = "ngrid", name = "queue-browse", description = "Shows elements of a queue without removing them")
-public final class QueueBrowseCommand extends NodeCommand {
-    @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNameCompleter.class)
-    private String queue;
+public final class QueueBrowseCommand extends QueueCommand {
 
     @Option(name = "--offset", description = "Number of elements to skip")
     private long offset;

@@ -4,15 +4,11 @@ import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
 @Command(scope = "ngrid", name = "queue-offer", description = "Appends a text element to a queue")
-public final class QueueOfferCommand extends NodeCommand {
-    @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNameCompleter.class)
-    private String queue;
+public final class QueueOfferCommand extends QueueCommand {
 
     @Argument(index = 1, name = "text", required = true, description = "The element")
     private String text;

@@ -2,17 +2,12 @@ package io.ngrid.shell;
 
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
-import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
 @Command(scope = "ngrid", name = "queue-poll", description = "Removes and shows the head of a queue")
-public final class QueuePollCommand extends NodeCommand {
-    @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNameCompleter.class)
-    private String queue;
+public final class QueuePollCommand extends QueueCommand {
 
     @Override
     String role() {

@@ -1,6 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
@@ -23,10 +22,7 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        NodeStatus.QueueView existing = node.statusNow().queues().stream()
-                .filter(view -> view.name().equals(queue))
-                .findAny()
-                .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
+        NodeStatus.QueueView existing = findQueue(node.statusNow(), queue);
         confirm(
                 "Drop the " + existing.size() + " elements of queue " + queue + " on all nodes",
                 () -> text(node).purge(queue),

@@ -1,6 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.NodeView;
 import java.io.PrintStream;
@@ -29,10 +28,7 @@ public final class QueueSetCommand extends QueueSettingsCommand {
     @Override
     void run(NodeView node, PrintStream out) {
         node.statusNow(); // catch up first, so that a recent change on another node is not overwritten
-        QueueSettings current = node.node().queues().stream()
-                .filter(settings -> settings.name().equals(queue))
-                .findAny()
-                .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
+        QueueSettings current = findQueueSettings(node, queue);
         QueueSettings next = applyOptions(current);
         node.node().changeQueue(next);
         out.println(next.equals(current) ? "nothing to change" : "changed");

@@ -6,6 +6,7 @@ import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
 import io.ngrid.spi.storage.ShortageException;
+import io.ngrid.storage.file.Segments;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -39,7 +40,8 @@ public final class BackupCheck {
         String note = "entry " + manifest.position().epoch() + ":"
                 + manifest.position().index() + " of cluster " + manifest.cluster() + ", taken " + manifest.taken();
         int count = manifest.files().size();
-        results.add(new FileCheck(Manifest.NAME, MANIFEST, count, size(disk, Manifest.NAME), Verdict.OK, note));
+        results.add(new FileCheck(
+                Manifest.NAME, MANIFEST, count, Segments.fileSize(disk, Manifest.NAME), Verdict.OK, note));
         for (Map.Entry<String, String> file : manifest.files().entrySet()) {
             onFile.accept(file.getKey());
             results.add(check(disk, file.getKey(), file.getValue()));
@@ -80,12 +82,6 @@ public final class BackupCheck {
             throw e; // does not indicate a damaged backup
         } catch (IOException e) {
             return new FileCheck(name, content, 0, 0, Verdict.CORRUPT, "the file cannot be read: " + e.getMessage());
-        }
-    }
-
-    private static long size(Disk disk, String name) throws IOException {
-        try (DiskFile file = disk.open(name, false)) {
-            return file.size();
         }
     }
 }

@@ -309,7 +309,7 @@ public final class BodyStore implements Bodies {
                     ? List.of()
                     : queue.store.segments().stream()
                             .filter(s -> s.live() > 0)
-                            .map(s -> new ListedSegment(s.first(), s.copy(), s.length(), s.isSealed(), s.live()))
+                            .map(QueueSegment::listed)
                             .toList();
             if (!segments.isEmpty()) {
                 listed.put(number, segments);

@@ -10,6 +10,7 @@ import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
+import io.ngrid.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,15 +38,20 @@ public final class SeededGeneration {
         for (Long queue : seed.queues().keySet()) {
             String directory = Segments.path(bodies, String.valueOf(queue));
             QueueStore store = new QueueStore(
-                    disk, directory, queue, random.nextLong(), segmentBytes, Preallocation.Mode.NEVER, 0, buffer);
+                    new SegmentFiles(disk, QueueStore.MAX_IDLE_FILES),
+                    directory,
+                    queue,
+                    random.nextLong(),
+                    segmentBytes,
+                    Preallocation.Mode.NEVER,
+                    0,
+                    buffer);
             try {
                 fill(store, seed, queue);
                 if (!store.segments().isEmpty()) {
                     listed.put(
                             queue,
-                            store.segments().stream()
-                                    .map(SeededGeneration::listed)
-                                    .toList());
+                            store.segments().stream().map(QueueSegment::listed).toList());
                 }
             } finally {
                 store.close();
@@ -70,9 +76,5 @@ public final class SeededGeneration {
             }
         });
         store.force();
-    }
-
-    private static ListedSegment listed(QueueSegment segment) {
-        return new ListedSegment(segment.first(), segment.copy(), segment.length(), segment.isSealed(), segment.live());
     }
 }

@@ -62,10 +62,6 @@ public final class RecordReader {
         return view.getInt(recordStart + 4);
     }
 
-    long position() {
-        return view.getLong(recordStart + 8);
-    }
-
     public long flushed() {
         return view.getLong(recordStart + 16);
     }

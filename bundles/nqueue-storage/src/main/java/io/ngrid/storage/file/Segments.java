@@ -54,6 +54,12 @@ public final class Segments {
         }
     }
 
+    public static long fileSize(Disk disk, String path) throws IOException {
+        try (DiskFile file = disk.open(path, false)) {
+            return file.size();
+        }
+    }
+
     public static void fillWithZeros(DiskFile file, long from, long to) throws IOException {
         for (long offset = from; offset < to; offset += CHUNK_BYTES) {
             int n = (int) Math.min(CHUNK_BYTES, to - offset);

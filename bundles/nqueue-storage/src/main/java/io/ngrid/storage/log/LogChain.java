@@ -274,17 +274,14 @@ public final class LogChain {
         if (!reader.holdsRecord(from)) {
             return false;
         }
-        failIfProven(reader.findProof(from, badPosition), segment, badPosition, badFile, badOffset);
-        return true;
-    }
-
-    private static void failIfProven(long proof, LogSegment where, long badPosition, String badFile, long badOffset) {
+        long proof = reader.findProof(from, badPosition);
         if (proof >= 0) {
             throw new CorruptionException(
                     badFile,
                     badOffset,
-                    "invalid record, although the record at offset " + proof + " of " + where
+                    "invalid record, although the record at offset " + proof + " of " + segment
                             + " proves that the log had been synced past position " + badPosition);
         }
+        return true;
     }
 }

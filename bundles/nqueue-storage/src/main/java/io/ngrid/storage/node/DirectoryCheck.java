@@ -2,7 +2,6 @@ package io.ngrid.storage.node;
 
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
-import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
 import io.ngrid.spi.storage.Identity;
@@ -382,8 +381,6 @@ public final class DirectoryCheck {
     }
 
     private long size(String path) throws IOException {
-        try (DiskFile file = disk.open(path, false)) {
-            return file.size();
-        }
+        return Segments.fileSize(disk, path);
     }
 }

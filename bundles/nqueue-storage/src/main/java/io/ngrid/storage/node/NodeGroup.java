@@ -52,7 +52,7 @@ public final class NodeGroup implements Group {
     private final BodyStore bodies;
     private final CheckpointStore checkpoints;
     private final Reserve reserve;
-    private final long segmentBytes;
+
     private volatile boolean closed;
 
     private NodeGroup(
@@ -61,10 +61,9 @@ public final class NodeGroup implements Group {
             SegmentedLog log,
             BodyStore bodies,
             CheckpointStore checkpoints,
-            Reserve reserve,
-            long segmentBytes) {
+            Reserve reserve) {
         this.reserve = reserve;
-        this.segmentBytes = segmentBytes;
+
         this.disk = disk;
         this.votes = votes;
         this.log = log;
@@ -127,7 +126,7 @@ public final class NodeGroup implements Group {
                     reserve::release);
             CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
             done = true;
-            return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve, options.logSegmentBytes());
+            return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve);
         } finally {
             if (!done) {
                 votes.close();
@@ -229,7 +228,7 @@ public final class NodeGroup implements Group {
     public Space space() {
         try {
             long available = disk.usableBytes() - checkpoints.diskBytes() - bodies.memoryBytes();
-            log.setLowSpace(available + log.diskBytes() < LOW_SPACE_SEGMENTS * segmentBytes);
+            log.setLowSpace(available + log.diskBytes() < LOW_SPACE_SEGMENTS * log.segmentBytes());
             Shortage shortage = log.shortage();
             // The free byte count below reflects only a shortage of space.
             if (shortage != null && shortage != Shortage.SPACE) {
@@ -238,7 +237,7 @@ public final class NodeGroup implements Group {
             disk.list(DIRECTORY); // needs a descriptor, so it detects a shortage before the log stalls
             return new Space(
                     available,
-                    2 * segmentBytes,
+                    2 * log.segmentBytes(),
                     reserve.missingBytes(reserveBytes()),
                     reserve.isReleased() || log.isStalled());
         } catch (IOException e) {

@@ -31,9 +31,7 @@ final class Reserve {
         this.disk = disk;
         this.path = Segments.path(group, FILE);
         if (disk.exists(path)) {
-            try (DiskFile found = disk.open(path, false)) {
-                filled = found.size(); // the file is filled sequentially
-            }
+            filled = Segments.fileSize(disk, path); // the file is filled sequentially
         }
     }
 

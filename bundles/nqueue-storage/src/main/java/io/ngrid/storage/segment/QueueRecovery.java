@@ -128,6 +128,6 @@ public final class QueueRecovery {
     /** Rewrites and syncs a segment from the given offset. Its header was synced before the file got its final name. */
     static void makeDurable(QueueSegment segment, long from) throws IOException {
         Segments.rewrite(segment.file, from, segment.file.size());
-        StorageFailures.force(segment.file, segment.path);
+        segment.force();
     }
 }

@@ -12,6 +12,7 @@ import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -425,6 +426,43 @@ public final class QueueSegment {
             at += reader.size();
         }
         return size;
+    }
+
+    /** Receives the elements of a segment. */
+    public interface ElementVisitor {
+        void visit(long sequence, long time, byte[] body) throws IOException;
+    }
+
+    /** Passes all elements, including released ones, to a visitor. Reads them in pages of the given size. */
+    public void forEach(long pageBytes, ElementVisitor visitor) throws IOException {
+        record Stored(long sequence, long time, byte[] body) {}
+        long next = first();
+        while (next <= last) {
+            List<Stored> page = new ArrayList<>();
+            range(next, pageBytes, Stored::new, page);
+            if (page.isEmpty()) {
+                return;
+            }
+            for (Stored element : page) {
+                visitor.visit(element.sequence, element.time, element.body);
+                next = element.sequence + 1;
+            }
+        }
+    }
+
+    /** Truncates and syncs the file. An unsynced file would have to stay open. */
+    void truncateFile(long newLength) throws IOException {
+        file.truncate(newLength);
+        force();
+    }
+
+    void force() {
+        StorageFailures.force(file, path);
+    }
+
+    /** Describes this segment for a checkpoint. */
+    public QueueStore.ListedSegment listed() {
+        return new QueueStore.ListedSegment(first(), copy, length, sealed, live());
     }
 
     @Override

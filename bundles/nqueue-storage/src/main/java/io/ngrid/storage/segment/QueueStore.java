@@ -52,29 +52,8 @@ public final class QueueStore {
     private long nextBase;
     private final Preallocation preallocation;
 
-    /** Creates a store with a private limit on open files. */
-    public QueueStore(
-            Disk disk,
-            String directory,
-            long owner,
-            long seed,
-            long segmentBytes,
-            Preallocation.Mode mode,
-            int maxUnsyncedSegments,
-            ByteBuffer buffer) {
-        this(
-                new SegmentFiles(disk, MAX_IDLE_FILES),
-                directory,
-                owner,
-                seed,
-                segmentBytes,
-                mode,
-                maxUnsyncedSegments,
-                buffer);
-    }
-
     /**
-     * Creates a store that shares its limit on open files with other stores.
+     * Creates a store. Its limit on open files may be shared with other stores.
      *
      * @param maxUnsyncedSegments number of sealed segments that may stay unsynced before a background fsync is due
      * @param buffer may be shared by stores on the same thread, because {@link #write} leaves it empty
@@ -113,7 +92,7 @@ public final class QueueStore {
                         segment.path, size, "the file ends here, but the checkpoint lists " + entry.length + " bytes");
             }
             if (size > entry.length) {
-                truncateFile(segment, entry.length);
+                segment.truncateFile(entry.length);
             }
             if (entry.sealed && !segment.readFooter(entry.length)) {
                 throw missingFooter(segment, entry.length);
@@ -128,12 +107,6 @@ public final class QueueStore {
             advancePast(segment);
         }
         dirty = false;
-    }
-
-    /** Truncates and syncs a file. An unsynced file would have to stay open. */
-    private static void truncateFile(QueueSegment segment, long length) throws IOException {
-        segment.file.truncate(length);
-        StorageFailures.force(segment.file, segment.path);
     }
 
     /**
@@ -305,7 +278,7 @@ public final class QueueStore {
     /** A pending fsync. Unlike the store's methods, {@link #perform} may run concurrently with appends. */
     public record Fsync(List<QueueSegment> segments, long position) {
         public void perform() {
-            segments.forEach(segment -> StorageFailures.force(segment.file, segment.path));
+            segments.forEach(QueueSegment::force);
         }
     }
 
@@ -441,24 +414,26 @@ public final class QueueStore {
      */
     public void rollBack(StoreMark mark) throws IOException {
         buffer.clear();
-        List<QueueSegment> added = segments().subList(mark.segments, segments().size());
+        List<QueueSegment> added =
+                segments().subList(mark.segments(), segments().size());
         unsynced.removeAll(segments());
         added.forEach(segments::remove);
         writer = null;
         dirty = false;
-        if (mark.tail != null) {
-            current().rollBack(mark.tail);
-            resumeAppending(current(), new Tail(mark.tail.length(), mark.tail.crc(), mark.flushed, false));
+        if (mark.tail() != null) {
+            current().rollBack(mark.tail());
+            resumeAppending(
+                    current(), new Tail(mark.tail().length(), mark.tail().crc(), mark.flushed(), false));
         }
-        lastSequence = mark.lastSequence;
-        nextBase = mark.nextBase;
-        flushed = mark.flushed;
+        lastSequence = mark.lastSequence();
+        nextBase = mark.nextBase();
+        flushed = mark.flushed();
         QueueRecovery.close(added);
         for (QueueSegment segment : added) {
             disk.delete(segment.path);
         }
-        if (mark.tail != null) {
-            truncateFile(current(), mark.tail.length());
+        if (mark.tail() != null) {
+            current().truncateFile(mark.tail().length());
         }
         if (!added.isEmpty()) {
             StorageFailures.forceDirectory(disk, directory);
@@ -485,7 +460,7 @@ public final class QueueStore {
         } else if (kept == null) {
             advancePast(old);
         } else {
-            kept.truncateFile();
+            kept.segment().truncateFile(kept.tail().offset());
             segments.replace(List.of(old), kept.segment());
             resumeAppending(kept.segment(), kept.tail());
             advancePast(kept.segment());
@@ -522,13 +497,11 @@ public final class QueueStore {
 
     /** Syncs everything that has reached the files, even after a failed write. */
     public void forceFiles() {
-        segments().forEach(segment -> StorageFailures.force(segment.file, segment.path));
+        segments().forEach(QueueSegment::force);
     }
 
     public void close() throws IOException {
-        for (QueueSegment segment : segments()) {
-            segment.file.close();
-        }
+        QueueRecovery.close(segments());
         compactor.close();
     }
 

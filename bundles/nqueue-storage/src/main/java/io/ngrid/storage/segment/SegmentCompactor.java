@@ -107,9 +107,7 @@ public final class SegmentCompactor {
     }
 
     void close() throws IOException {
-        for (QueueSegment segment : replaced) {
-            segment.file.close();
-        }
+        QueueRecovery.close(replaced);
     }
 
     /** Returns a sparse segment with its sparse or small neighbours, so that small segments do not accumulate. */

@@ -9,7 +9,6 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
@@ -47,7 +46,12 @@ public final class SegmentCopy {
             RecordWriter out = new RecordWriter(
                     ByteBuffer.allocate(BUFFER_BYTES), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
             for (QueueSegment segment : run) {
-                copyLive(segment, copy, out, isLive);
+                segment.forEach(PAGE_BYTES, (sequence, time, body) -> {
+                    if (isLive.test(sequence)) {
+                        copy.addElement(sequence, out.offset(), body.length);
+                        out.add(Records.ELEMENT, 0, sequence, time, header.base(), body);
+                    }
+                });
             }
             copy.last = last.last;
             out.add(Records.FOOTER, 0, copy.last, 0, header.base(), copy.footer(out.offset()));
@@ -62,23 +66,5 @@ public final class SegmentCopy {
         }
         copy.file = files.manage(path, file);
         return copy;
-    }
-
-    private record StoredElement(long sequence, long time, byte[] body) {}
-
-    private static void copyLive(QueueSegment from, QueueSegment to, RecordWriter out, LongPredicate isLive)
-            throws IOException {
-        long next = from.first();
-        while (next <= from.last) {
-            List<StoredElement> page = new ArrayList<>();
-            from.range(next, PAGE_BYTES, StoredElement::new, page);
-            for (StoredElement element : page) {
-                if (isLive.test(element.sequence())) {
-                    to.addElement(element.sequence(), out.offset(), element.body().length);
-                    out.add(Records.ELEMENT, 0, element.sequence(), element.time(), to.header.base(), element.body());
-                }
-            }
-            next = page.isEmpty() ? from.last + 1 : page.get(page.size() - 1).sequence() + 1;
-        }
     }
 }

@@ -4,7 +4,6 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
-import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment.Tail;
 import java.io.IOException;
 
@@ -30,12 +29,6 @@ record TruncatedSegment(QueueSegment segment, Tail tail) {
         kept.setLive(Math.max(0, old.live() - (old.count - kept.count)));
         kept.length = tail.offset();
         return new TruncatedSegment(kept, tail);
-    }
-
-    /** Durably truncates the file. */
-    void truncateFile() throws IOException {
-        segment.file.truncate(segment.length);
-        StorageFailures.force(segment.file, segment.path);
     }
 
     private static Tail readUpTo(long fromSequence, QueueSegment kept, long size) throws IOException {
