@@ -22,7 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single-threaded state of an {@link NQueue}. Changes accumulate until one {@link #commit} persists them all. An
+ * The single-threaded state of an {@link NQueue}. Changes accumulate until the {@link Committer} persists them all. An
  * element reaches the disk before the cursor that consumes it, and a segment is deleted only after the cursor past it
  * is durable.
  */
@@ -455,15 +455,6 @@ final class QueueCore {
         List<QueueSegment> segments = store.segments();
         if (!before.containsAll(segments)) {
             reclaimer.recount(segments.get(segments.size() - 1));
-        }
-    }
-
-    /** Persists all changes as the durability setting requires. */
-    void commit(long nowNanos) throws IOException {
-        Committer.Sync sync = committer.start(nowNanos);
-        if (sync != null) {
-            sync.perform();
-            committer.finish(sync);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,7 @@ final class QueueThread {
     }
 
     /** Reads in-memory state under the lock. */
-    <T> T inspect(java.util.function.Function<QueueCore, T> call) {
+    <T> T inspect(Function<QueueCore, T> call) {
         lock.lock();
         try {
             return call.apply(requireOpen());
@@ -114,15 +115,12 @@ final class QueueThread {
 
     @Nullable
     Element poll() {
-        Waiter waiter;
-        Element element;
+        Waiter waiter = null;
+        Element element = null;
         lock.lock();
         try {
             QueueCore queue = requireOpen();
-            if (!queue.headInMemory()) {
-                element = null;
-                waiter = null;
-            } else {
+            if (queue.headInMemory()) {
                 boolean wasIdle = queue.committer().isIdle();
                 try {
                     element = queue.poll();

@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.QueueCommits.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,7 +122,7 @@ class FaultAtEveryOperationTest {
             QueueCore core = QueueCore.open(disk.crash(Loss.values()[nth % 3]), QueueScript.OPTIONS, 3);
             script.check(core, "operation " + nth);
             core.append(1, new byte[10]);
-            core.commit(0);
+            commit(core, 0);
         }
         assertThat(reported).isGreaterThan(100);
     }
@@ -153,7 +154,7 @@ class FaultAtEveryOperationTest {
             for (long sequence = from; sequence <= to; sequence++) {
                 inFlight.add(sequence);
                 core.append(sequence, body(sequence));
-                core.commit(sequence);
+                commit(core, sequence);
                 acknowledged.put(sequence, body(sequence));
                 inFlight.clear();
             }
@@ -162,7 +163,7 @@ class FaultAtEveryOperationTest {
         private void release(QueueCore core, long sequence) throws IOException {
             inFlight.add(sequence);
             assertThat(core.release(sequence)).isTrue();
-            core.commit(100 + sequence);
+            commit(core, 100 + sequence);
             acknowledged.remove(sequence);
             inFlight.clear();
         }

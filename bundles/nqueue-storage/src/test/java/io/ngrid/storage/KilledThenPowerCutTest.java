@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.QueueCommits.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Durability;
@@ -167,17 +168,17 @@ class KilledThenPowerCutTest {
             for (int n = 0; n < 4; n++) {
                 core.append(i, new byte[random.nextInt(400)]);
             }
-            core.commit(now);
+            commit(core, now);
             core.poll();
             core.release(core.peek().sequence() + 1);
-            core.commit(now);
+            commit(core, now);
             if (i % 7 == 0) {
                 core.truncateTail(core.peek().sequence() + 3);
-                core.commit(now);
+                commit(core, now);
             }
             if (i % 5 == 0) {
                 now += 2_000_000_000L;
-                core.commit(now); // writes a seal
+                commit(core, now); // writes a seal
             }
             killed.add(disk.copy());
         }

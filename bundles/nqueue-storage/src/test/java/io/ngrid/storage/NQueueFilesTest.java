@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.QueueCommits.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -61,11 +62,11 @@ class NQueueFilesTest {
         QueueCore core = open(disk, durability);
         for (int i = 1; i <= 2000; i++) {
             core.append(i, BODY);
-            core.commit(i * 1_000_000L);
+            commit(core, i * 1_000_000L);
             assertThat(core.poll().sequence()).isEqualTo(i);
-            core.commit(i * 1_000_000L);
+            commit(core, i * 1_000_000L);
         }
-        core.commit(1L << 60); // after the sync interval
+        commit(core, 1L << 60); // after the sync interval
         assertThat(segments(disk)).hasSizeLessThanOrEqualTo(2);
     }
 
@@ -76,15 +77,15 @@ class NQueueFilesTest {
         List<Long> kept = new ArrayList<>();
         for (long i = 1; i <= 4000; i++) {
             long sequence = core.append(i, BODY);
-            core.commit(i * 1_000_000L);
+            commit(core, i * 1_000_000L);
             if (i % 200 == 7) {
                 kept.add(sequence);
             } else if (i > 10) {
                 assertThat(core.release(sequence)).isTrue();
-                core.commit(i * 1_000_000L);
+                commit(core, i * 1_000_000L);
             }
         }
-        core.commit(1L << 60);
+        commit(core, 1L << 60);
         List<Long> expected = new ArrayList<>(List.of(1L, 2L, 3L, 4L, 5L, 6L, 8L, 9L, 10L));
         expected.addAll(kept);
         expected.sort(null);
@@ -108,7 +109,7 @@ class NQueueFilesTest {
             for (int i = 1; i <= 100; i++) {
                 core.append(i, BODY);
             }
-            core.commit(0);
+            commit(core, 0);
             MemoryDisk[] after = new MemoryDisk[1];
             int[] countdown = {at};
             original.onForce(path -> {
@@ -124,7 +125,7 @@ class NQueueFilesTest {
                         core.release(i);
                     }
                 }
-                core.commit(1);
+                commit(core, 1);
             } catch (IOException | io.ngrid.spi.storage.StorageException e) {
                 assertThat(after[0]).isNotNull();
             }
@@ -181,7 +182,7 @@ class NQueueFilesTest {
         for (int i = 1; i <= 100; i++) {
             core.append(i, BODY);
         }
-        core.commit(0);
+        commit(core, 0);
         for (long i = 2; i <= 80; i++) {
             if (i != 30) {
                 core.release(i);
@@ -194,7 +195,7 @@ class NQueueFilesTest {
         assertThat(segments(disk)).hasSizeLessThan(4);
         List<Long> after = sequences(open(disk.copyAfterPowerCut(), Durability.FSYNC));
         assertThat(after).hasSize(22).contains(1L, 30L, 81L);
-        core.commit(2);
+        commit(core, 2);
         assertThat(sequences(open(disk.crash(Loss.ALL), Durability.FSYNC)))
                 .hasSize(21)
                 .doesNotContain(30L);
@@ -206,7 +207,7 @@ class NQueueFilesTest {
         for (int i = 1; i <= 200; i++) {
             core.append(i, BODY);
         }
-        core.commit(0);
+        commit(core, 0);
         List<String> files = segments(disk);
         List<Long> firsts = files.stream()
                 .map(file -> Long.parseLong(file.replaceAll(".*/|[.]seg", "")))
@@ -222,7 +223,7 @@ class NQueueFilesTest {
         disk.flipBit(
                 corrupted, SegmentHeader.BYTES + elements * Records.size(BODY.length) - 20, 1); // in the last element
         for (int i = 1; i <= 4; i++) {
-            core.commit(i);
+            commit(core, i);
             core.append(i, BODY);
         }
         assertThat(disk.content(corrupted)).hasSize((int) original);
@@ -239,18 +240,18 @@ class NQueueFilesTest {
     void H42_recordsAfterTornRecordNeverReappear() throws IOException {
         QueueCore core = open(disk, Durability.OS);
         core.append(1, BODY);
-        core.commit(0);
-        core.commit(1L << 60); // writes a seal
+        commit(core, 0);
+        commit(core, 1L << 60); // writes a seal
         core.append(2, BODY);
         core.append(3, BODY);
-        core.commit(1L << 60);
+        commit(core, 1L << 60);
         String segment = segments(disk).get(0);
         disk.flipBit(segment, disk.content(segment).length - Records.size(100) - 20, 1); // tears the second element
         MemoryDisk next = disk.crash(Loss.NONE);
         QueueCore reopened = open(next, Durability.OS);
         assertThat(sequences(reopened)).containsExactly(1L);
         reopened.append(2, BODY); // identical to the record that the third element was chained to
-        reopened.commit(0);
+        commit(reopened, 0);
         assertThat(sequences(open(next.crash(Loss.NONE), Durability.OS))).containsExactly(1L, 2L);
     }
 
@@ -261,18 +262,18 @@ class NQueueFilesTest {
         for (int i = 1; i <= 5; i++) {
             core.append(i, BODY);
         }
-        core.commit(5);
+        commit(core, 5);
         long forced = disk.content(segments(disk).get(0)).length;
         Committer.Sync sync = core.committer().startSync();
         // appended during the fsync, so the only proof is in the second segment
         for (int i = 6; segments(disk).size() < 2; i++) {
             core.append(i, BODY);
-            core.commit(i);
+            commit(core, i);
         }
         sync.perform();
         core.committer().finish(sync);
         core.append(0, BODY);
-        core.commit(100);
+        commit(core, 100);
         String rolled = segments(disk).get(0);
         MemoryDisk corrupted = disk.copy();
         corrupted.flipBit(rolled, forced - 20, 1);
@@ -291,7 +292,7 @@ class NQueueFilesTest {
         long forces;
         do {
             core.append(0, BODY);
-            core.commit(1);
+            commit(core, 1);
             forces = disk.counters().forces();
             core.roll();
         } while (disk.counters().forces() - forces < 5); // until a roll syncs the whole backlog
@@ -343,7 +344,7 @@ class NQueueFilesTest {
         assertThat(core.committer().startWriteBack()).isNull();
         for (int full = 0; full < 9; full++) { // without a background fsync, the ninth extra roll syncs inline
             core.append(0, BODY);
-            core.commit(1);
+            commit(core, 1);
             core.roll();
         }
         disk.onForce(null);
@@ -359,9 +360,9 @@ class NQueueFilesTest {
         QueueCore core = open(disk, Durability.OS);
         core.append(0, new byte[5000]); // fills a segment
         core.append(4, 0, BODY); // in a segment that starts at sequence 2
-        core.commit(0);
+        commit(core, 0);
         core.truncateTail(4);
-        core.commit(1L << 60); // writes a seal in its place
+        commit(core, 1L << 60); // writes a seal in its place
         core.append(0, new byte[5000]);
         core.close();
         assertThat(sequences(open(disk, Durability.OS))).containsExactly(1L, 4L);
@@ -413,7 +414,7 @@ class NQueueFilesTest {
         core.append(1, BODY);
         core.sync();
         core.append(2, BODY);
-        core.commit(1);
+        commit(core, 1);
         String segment = segments(disk).get(0);
         disk.flipBit(segment, disk.content(segment).length - 20, 1);
         QueueReport report = NQueue.verify(disk.copy());

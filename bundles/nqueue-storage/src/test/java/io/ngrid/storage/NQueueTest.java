@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.QueueCommits.commit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -373,9 +374,9 @@ class NQueueTest {
         QueueCore core = QueueCore.open(new MemoryDisk(5), SMALL.with(Durability.INTERVAL), 1);
         core.append(0, body(1));
         assertThat(core.committer().isIdle()).isFalse();
-        core.commit(0);
+        commit(core, 0);
         assertThat(core.committer().isIdle()).isFalse();
-        core.commit(SMALL.interval().toNanos());
+        commit(core, SMALL.interval().toNanos());
         assertThat(core.committer().isIdle()).isTrue();
         assertThat(core.committer().nextTaskNanos()).isLessThan(Long.MAX_VALUE);
         core.append(0, body(2));

@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.QueueCommits.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.storage.CorruptionException;
@@ -74,7 +75,7 @@ class QueueCorePropertiesTest {
                 boolean failed = false;
                 try {
                     change(core, model, random);
-                    core.commit(now);
+                    commit(core, now);
                     if (durability == Durability.FSYNC) {
                         model.markDurable();
                     }
@@ -93,7 +94,7 @@ class QueueCorePropertiesTest {
                 checkAfterCrash(core, model, after[0] == null && !failed);
             } else {
                 change(core, model, random);
-                core.commit(now);
+                commit(core, now);
                 if (durability == Durability.FSYNC) {
                     model.markDurable();
                 }

@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.QueueCommits.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Durability;
@@ -60,11 +61,11 @@ class TornWritesTest {
         QueueCore core = QueueCore.open(disk, QUEUE, 3);
         core.append(1, new byte[30]);
         core.append(2, new byte[30]);
-        core.commit(1);
+        commit(core, 1);
         MemoryDisk before = disk.copy();
         core.append(3, new byte[] {1, 2, 3});
         core.append(4, new byte[] {4, 5, 6});
-        core.commit(2);
+        commit(core, 2);
         String path = "segments/0000000000000001.seg";
         tear(before, path, disk.content(path), (torn, isComplete) -> {
             assertThat(NQueue.verify(torn).problems()).isEmpty();
@@ -73,7 +74,7 @@ class TornWritesTest {
             assertThat(present).isEqualTo(List.of(1L, 2L, 3L, 4L).subList(0, present.size()));
             assertThat(present).hasSizeGreaterThanOrEqualTo(isComplete ? 4 : 2);
             long next = reopened.append(5, new byte[7]);
-            reopened.commit(3);
+            commit(reopened, 3);
             assertThat(next).isEqualTo(present.size() + 1L);
             reopened.close();
             assertThat(sequences(QueueCore.open(torn.copyAfterPowerCut(), QUEUE, 3)))
@@ -88,14 +89,14 @@ class TornWritesTest {
         for (int i = 0; i < 9; i++) {
             core.append(i, new byte[30]);
         }
-        core.commit(1);
+        commit(core, 1);
         assertThat(core.release(3)).isTrue();
-        core.commit(2);
+        commit(core, 2);
         MemoryDisk before = disk.copy();
         assertThat(core.release(1)).isTrue();
         assertThat(core.release(5)).isTrue();
         byte[] old = before.content("cursor");
-        core.commit(3);
+        commit(core, 3);
         byte[] updated = disk.content("cursor");
         List<Long> oldContent = List.of(1L, 2L, 4L, 5L, 6L, 7L, 8L, 9L);
         List<Long> newContent = List.of(2L, 4L, 6L, 7L, 8L, 9L);

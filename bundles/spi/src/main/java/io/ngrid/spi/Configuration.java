@@ -303,12 +303,12 @@ public record Configuration(
                         + WITHOUT_LEVEL + " to " + WITH_CHANGES);
             }
             ClusterId cluster = new ClusterId(readUuid(in));
-            VoterSet present = readVoters(in);
+            VoterSet current = readVoters(in);
             int level = version >= WITH_LEVEL ? in.readUnsignedShort() : FeatureLevel.FIRST;
             boolean isJoint = version >= WITH_CHANGES && in.readBoolean();
             VoterSet former = isJoint ? readVoters(in) : null;
             List<Member> removed = version >= WITH_CHANGES ? readMembers(in) : List.of();
-            return new Configuration(cluster, present, former, removed, level);
+            return new Configuration(cluster, current, former, removed, level);
         } catch (IOException e) {
             throw new IllegalArgumentException("configuration entry is truncated", e);
         } catch (ConfigurationException e) { // not a user error here

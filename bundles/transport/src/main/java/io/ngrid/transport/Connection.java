@@ -289,13 +289,14 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
 
     private void onHandshake(Handshake handshake) {
         Handshake ours = mesh.handshake();
+        NodeId expected = dialer == null ? null : dialer.expected();
         boolean self = handshake.instance().equals(ours.instance());
         HandshakeCheck.Rejection verdict = self
-                ? HandshakeCheck.checkSelf(ours, dialer == null ? null : dialer.expected())
+                ? HandshakeCheck.checkSelf(ours, expected)
                 : HandshakeCheck.check(
                         ours,
                         handshake,
-                        dialer == null ? null : dialer.expected(),
+                        expected,
                         mesh.handshakeOf(handshake.node().id()),
                         mesh.isAlive(handshake.node().id()));
         remoteHandshake = handshake;
@@ -311,7 +312,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             if (verdict == null && handshake.bulk()) {
                 mesh.agreedOnBulk(this);
             } else {
-                mesh.bulkUnsupported(snapshotPeer);
+                snapshotPeer.bulk().unsupported();
                 close("the peer does not accept snapshot connections");
             }
             return;

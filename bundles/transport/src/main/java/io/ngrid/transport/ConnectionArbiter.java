@@ -1,6 +1,5 @@
 package io.ngrid.transport;
 
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +65,13 @@ final class ConnectionArbiter {
 
     /** Whether an outbound connection that appears to lead to a peer is in its handshake. */
     static boolean isDialing(Iterable<Connection> pending, PeerState peer) {
-        Predicate<Dialer> leadsToPeer = dialer -> peer.id().equals(dialer.node())
-                || dialer.leadsTo(peer.info().host(), peer.info().port());
+
         for (Connection connection : pending) {
             Dialer dialer = connection.dialer();
-            if (dialer != null && connection.isGreeting() && leadsToPeer.test(dialer)) {
+            if (dialer != null
+                    && connection.isGreeting()
+                    && (peer.id().equals(dialer.node())
+                            || dialer.leadsTo(peer.info().host(), peer.info().port()))) {
                 return true;
             }
         }

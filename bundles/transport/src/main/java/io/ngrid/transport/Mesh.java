@@ -176,11 +176,6 @@ final class Mesh {
         }
     }
 
-    /** Records that a peer accepts snapshot chunks only on the primary connection. */
-    void bulkUnsupported(PeerState peer) {
-        peer.bulk().unsupported();
-    }
-
     /** Handles a failure to open a snapshot connection: chunks use the primary connection until the next attempt. */
     void bulkFailed(PeerState peer) {
         Connection open = peer.open();

@@ -25,10 +25,10 @@ record SecurityPolicy(@Nullable NodeTls tls, boolean plainAllowed, HandshakeThro
      * For an outbound connection. While a cluster migrates to TLS, an address where TLS failed is dialed in plaintext.
      */
     TlsDetector outbound(boolean withTls) {
-        return TlsDetector.outbound(withTls || !plainAllowed ? tls : null);
+        return new TlsDetector(withTls || !plainAllowed ? tls : null, plainAllowed, true);
     }
 
     TlsDetector inbound() {
-        return TlsDetector.inbound(tls, plainAllowed);
+        return new TlsDetector(tls, plainAllowed, false);
     }
 }

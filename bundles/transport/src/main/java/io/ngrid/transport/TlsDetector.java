@@ -50,7 +50,11 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
      */
     record Failure(@Nullable String reason, boolean isPlain) {}
 
-    private TlsDetector(@Nullable NodeTls tls, boolean plainAllowed, boolean client) {
+    /**
+     * @param tls the credentials, or null for plaintext only
+     * @param client whether the connection is outbound
+     */
+    TlsDetector(@Nullable NodeTls tls, boolean plainAllowed, boolean client) {
         this.tls = tls;
         this.plainAllowed = plainAllowed;
         this.client = client;
@@ -59,16 +63,6 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     /** Whether this is an outbound TLS connection, which waits for {@link PeerCertificates}. */
     boolean isTlsClient() {
         return client && tls != null;
-    }
-
-    /** For an inbound connection. */
-    static TlsDetector inbound(@Nullable NodeTls tls, boolean plainAllowed) {
-        return new TlsDetector(tls, plainAllowed, false);
-    }
-
-    /** For an outbound connection; plaintext if {@code tls} is null. */
-    static TlsDetector outbound(@Nullable NodeTls tls) {
-        return new TlsDetector(tls, tls == null, true);
     }
 
     @Override

@@ -9,33 +9,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Receives elements into the prefetch buffer on demand. */
-final class Receiver<E> {
+record Receiver<E>(
+        DistributedQueue<E> queue,
+        ConsumerSettings settings,
+        PrefetchBuffer<HeldDelivery<E>> buffer,
+        LeaseKeeper<E> leases,
+        QueueOrder order,
+        OutageLog outageLog,
+        CountDownLatch closing) {
     private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
-
-    private final DistributedQueue<E> queue;
-    private final ConsumerSettings settings;
-    private final PrefetchBuffer<HeldDelivery<E>> buffer;
-    private final LeaseKeeper<E> leases;
-    private final QueueOrder order;
-    private final OutageLog outageLog;
-    private final CountDownLatch closing;
-
-    Receiver(
-            DistributedQueue<E> queue,
-            ConsumerSettings settings,
-            PrefetchBuffer<HeldDelivery<E>> buffer,
-            LeaseKeeper<E> leases,
-            QueueOrder order,
-            OutageLog outageLog,
-            CountDownLatch closing) {
-        this.queue = queue;
-        this.settings = settings;
-        this.buffer = buffer;
-        this.leases = leases;
-        this.order = order;
-        this.outageLog = outageLog;
-        this.closing = closing;
-    }
 
     void run(ConsumerThread thread) {
         int failures = 0;

@@ -10,28 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The loop of a worker thread: passes one element at a time to the listener and settles it according to the outcome.
  */
-final class Worker<E> {
-    private final PrefetchBuffer<HeldDelivery<E>> buffer;
-    private final LeaseKeeper<E> leases;
-    private final QueueOrder order;
-    private final DeliverySettler settler;
-    private final FailureLog failures;
-    private final QueueListener<E> listener;
-
-    Worker(
-            PrefetchBuffer<HeldDelivery<E>> buffer,
-            LeaseKeeper<E> leases,
-            QueueOrder order,
-            DeliverySettler settler,
-            FailureLog failures,
-            QueueListener<E> listener) {
-        this.buffer = buffer;
-        this.leases = leases;
-        this.order = order;
-        this.settler = settler;
-        this.failures = failures;
-        this.listener = listener;
-    }
+record Worker<E>(
+        PrefetchBuffer<HeldDelivery<E>> buffer,
+        LeaseKeeper<E> leases,
+        QueueOrder order,
+        DeliverySettler settler,
+        FailureLog failures,
+        QueueListener<E> listener) {
 
     void run(ConsumerThread thread) {
         while (!thread.isRetired()) {

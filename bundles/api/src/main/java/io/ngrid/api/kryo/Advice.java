@@ -53,11 +53,16 @@ final class Advice {
         return problem != null ? problem : register(name(type));
     }
 
-    static boolean isUnsafeDenied(Throwable failure) {
+    static Throwable rootCause(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
         }
+        return root;
+    }
+
+    static boolean isUnsafeDenied(Throwable failure) {
+        Throwable root = rootCause(failure);
         StackTraceElement[] stack = root.getStackTrace();
         return root instanceof UnsupportedOperationException
                 && stack.length > 0

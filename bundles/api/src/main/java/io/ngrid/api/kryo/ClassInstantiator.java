@@ -113,12 +113,9 @@ final class ClassInstantiator extends Instantiator {
             try {
                 kryo.newInstance(type);
             } catch (RuntimeException | LinkageError e) {
-                Throwable root = e;
-                while (root.getCause() != null) {
-                    root = root.getCause();
-                }
-                throw new UnsupportedValueException(
-                        "class " + type.getName() + " could not be decoded because its constructor fails: " + root);
+
+                throw new UnsupportedValueException("class " + type.getName()
+                        + " could not be decoded because its constructor fails: " + Advice.rootCause(e));
             }
             constructorChecked = true;
         }

@@ -4,7 +4,6 @@ import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,15 +47,10 @@ final class DeepComparison {
 
     /** Returns the instance fields declared outside the JDK, including transient ones. */
     static List<StoredField> fieldsOf(Class<?> type) {
-        List<StoredField> all = new ArrayList<>();
-        for (Class<?> current = type; current != null && !PlainForm.isJdk(current); current = current.getSuperclass()) {
-            for (Field field : current.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible()) {
-                    all.add(StoredField.named(field.getName(), field));
-                }
-            }
-        }
-        return all;
+        return StoredField.instanceFields(type).stream()
+                .filter(Field::trySetAccessible)
+                .map(field -> StoredField.named(field.getName(), field))
+                .toList();
     }
 
     private boolean matches(@Nullable Object a, @Nullable Object b) {

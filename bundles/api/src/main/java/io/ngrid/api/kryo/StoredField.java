@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,22 +49,28 @@ record StoredField(
     static List<StoredField> of(Class<?> type) {
         List<StoredField> fields = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        for (Class<?> current = type; current != null && !PlainForm.isJdk(current); current = current.getSuperclass()) {
-            for (Field field : current.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())
-                        && !Modifier.isTransient(field.getModifiers())
-                        && !field.isSynthetic()) {
-                    field.setAccessible(true);
-                    String name = field.getName() + (current == type ? "" : INHERITED + current.getSimpleName());
-                    while (!names.add(name)) {
-                        name += "^";
-                    }
-                    fields.add(named(name, field));
+        for (Field field : instanceFields(type)) {
+            if (!Modifier.isTransient(field.getModifiers())) {
+                field.setAccessible(true);
+                Class<?> owner = field.getDeclaringClass();
+                String name = field.getName() + (owner == type ? "" : INHERITED + owner.getSimpleName());
+                while (!names.add(name)) {
+                    name += "^";
                 }
+                fields.add(named(name, field));
             }
         }
         fields.sort(Comparator.comparing(StoredField::name));
         return fields;
+    }
+
+    /** Returns the non-synthetic instance fields of a class, followed by those of its non-JDK superclasses. */
+    static List<Field> instanceFields(Class<?> type) {
+        return Stream.<Class<?>>iterate(
+                        type, current -> current != null && !PlainForm.isJdk(current), Class::getSuperclass)
+                .flatMap(current -> Stream.of(current.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
+                .toList();
     }
 
     static StoredField named(String name, Field field) {

@@ -6,7 +6,6 @@ import io.ngrid.spi.election.Role;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.LeadershipTransfer;
-import io.ngrid.spi.message.LogEntries;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -34,10 +33,10 @@ final class Campaign {
     private List<Member> liveAtRequest = List.of();
     private long elections;
 
-    Campaign(ElectionState state, CandidacyPolicy policy, LeaderRole leaderRole) {
+    Campaign(ElectionState state, CandidacyPolicy policy, LogFetcher fetcher, LeaderRole leaderRole) {
         this.state = state;
         this.policy = policy;
-        this.fetcher = new LogFetcher(state, policy);
+        this.fetcher = fetcher;
         this.leaderRole = leaderRole;
     }
 
@@ -62,15 +61,11 @@ final class Campaign {
 
     /** A voter may be silent while it persists its vote, so it counts for as long as it is connected. */
     private Set<Member> possibleResponders(Candidacy current) {
-        Set<Member> voters = new HashSet<>(liveMembers());
+        Set<Member> voters = new HashSet<>(state.liveMembers());
         if (!current.preVote()) {
             state.peers.connected().stream().filter(liveAtRequest::contains).forEach(voters::add);
         }
         return voters;
-    }
-
-    private List<Member> liveMembers() {
-        return state.liveVoters().stream().map(PeerLiveness.Voter::member).toList();
     }
 
     private void choose() {
@@ -117,7 +112,7 @@ final class Campaign {
         long timeout = preVote ? state.timeoutNanos / (transfer ? 2 : 1) : policy.withJitter(state.voteTimeoutNanos());
         Candidacy next = new Candidacy(preVote, transfer, epoch, ++attempts, state.now(), timeout, state.self);
         requestEvent = state.event();
-        liveAtRequest = liveMembers();
+        liveAtRequest = state.liveMembers();
         if (preVote && transfer) {
             transferCandidacy = next;
         } else {
@@ -225,18 +220,6 @@ final class Campaign {
             state.become(Role.FOLLOWER);
             policy.votedForAnother(state.now());
         }
-    }
-
-    void onFetchResponse(Member from, LogEntries response) {
-        fetcher.onResponse(from, response);
-    }
-
-    void fetchEnded(long number, boolean appended) {
-        fetcher.ended(number, appended);
-    }
-
-    void disconnected(Member peer) {
-        fetcher.disconnected(peer);
     }
 
     /** Whether this voter leaves campaigning to others [E4], or would if the leader were lost [E6]. */

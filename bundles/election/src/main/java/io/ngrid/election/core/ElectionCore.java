@@ -25,6 +25,7 @@ public final class ElectionCore implements Election {
     private final ElectionState state;
     private final HeartbeatRounds rounds;
     private final LeaderRole leaderRole;
+    private final LogFetcher fetcher;
     private final Campaign campaign;
     private final VoteHandler voteHandler;
     private final TransferCoordinator transfers;
@@ -43,7 +44,9 @@ public final class ElectionCore implements Election {
         state = new ElectionState(options, nowNanos);
         rounds = new HeartbeatRounds(options.electionTimeoutNanos());
         leaderRole = new LeaderRole(state, rounds);
-        campaign = new Campaign(state, new CandidacyPolicy(options, random), leaderRole);
+        CandidacyPolicy policy = new CandidacyPolicy(options, random);
+        fetcher = new LogFetcher(state, policy);
+        campaign = new Campaign(state, policy, fetcher, leaderRole);
         voteHandler = new VoteHandler(state, campaign);
         transfers = new TransferCoordinator(state, leaderRole, options.handbackDelayNanos());
         heartbeats = new HeartbeatSender(state, rounds, campaign);
@@ -94,7 +97,7 @@ public final class ElectionCore implements Election {
             state.configure(configured.configuration());
             campaign.onConfigurationChanged();
         } else if (event instanceof ElectionEvent.FetchEnded ended) {
-            campaign.fetchEnded(ended.number(), ended.appended());
+            fetcher.ended(ended.number(), ended.appended());
         } else if (event instanceof ElectionEvent.CaughtUp caughtUp) {
             transfers.onCaughtUp(caughtUp.voter());
         } else if (event instanceof ElectionEvent.TransferRequested asked) {
@@ -119,7 +122,7 @@ public final class ElectionCore implements Election {
             epochSeen(response.epoch());
             campaign.onResponse(from, response);
         } else if (message instanceof LogEntries entries) {
-            campaign.onFetchResponse(from, entries);
+            fetcher.onResponse(from, entries);
         } else if (message instanceof LeadershipTransfer transfer) {
             if (transfer.declined()) {
                 transfers.declined(from, transfer);
@@ -186,7 +189,7 @@ public final class ElectionCore implements Election {
     private void disconnected(Member peer) {
         state.peers.disconnected(peer);
         state.leaderTracker.disconnected(peer.node(), state.now());
-        campaign.disconnected(peer);
+        fetcher.disconnected(peer);
     }
 
     private void degraded() {

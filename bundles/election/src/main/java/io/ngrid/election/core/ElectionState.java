@@ -162,6 +162,10 @@ final class ElectionState {
         return peers.voters(configuration, now);
     }
 
+    List<Member> liveMembers() {
+        return liveVoters().stream().map(PeerLiveness.Voter::member).toList();
+    }
+
     List<NodeId> liveVoterIds() {
         return liveVoters().stream().map(PeerLiveness.Voter::node).toList();
     }

@@ -100,12 +100,10 @@ final class LeaderRole {
     }
 
     private List<Member> activeVoters(boolean grace) {
-        List<PeerLiveness.Voter> live = grace ? state.liveVoters() : List.of();
+        List<Member> live = grace ? state.liveMembers() : List.of();
         List<Member> active = new ArrayList<>();
         for (Member voter : state.configuration().allVoters()) {
-            if (voter.equals(state.self)
-                    || rounds.isActive(voter, state.now())
-                    || live.stream().anyMatch(other -> other.member().equals(voter))) {
+            if (voter.equals(state.self) || rounds.isActive(voter, state.now()) || live.contains(voter)) {
                 active.add(voter);
             }
         }

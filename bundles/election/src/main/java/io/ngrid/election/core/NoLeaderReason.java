@@ -25,28 +25,29 @@ final class NoLeaderReason {
         }
         Configuration configuration = state.configuration();
         VoterSet needed = configuration.voterSets().stream()
-                .filter(voters -> heard(state, voters).size() < voters.quorums().election())
+                .filter(voters ->
+                        reachable(state, voters).size() < voters.quorums().election())
                 .findFirst()
                 .orElse(configuration.current());
-        List<NodeId> heard = heard(state, needed);
+        List<NodeId> reachable = reachable(state, needed);
         List<NodeId> missing = needed.members().stream()
                 .map(Member::node)
-                .filter(node -> !heard.contains(node))
+                .filter(node -> !reachable.contains(node))
                 .toList();
         Quorums quorums = needed.quorums();
         String quorum = quorums.election() + " of " + quorums.voters()
                 + (needed.equals(configuration.current())
                         ? " voters needed to elect"
                         : " former voters needed to elect, because a membership change is in progress")
-                + ", heard: " + names(heard) + (missing.isEmpty() ? "" : "; missing: " + names(missing));
-        if (heard.size() < quorums.election()) {
+                + ", heard: " + names(reachable) + (missing.isEmpty() ? "" : "; missing: " + names(missing));
+        if (reachable.size() < quorums.election()) {
             return quorum;
         }
         List<NodeId> failed = state.liveVoters().stream()
                 .filter(voter -> !voter.heartbeat().healthy())
                 .map(PeerLiveness.Voter::node)
                 .toList();
-        if (heard.size() - failed.size() < quorums.election()) {
+        if (reachable.size() - failed.size() < quorums.election()) {
             return quorum + "; degraded and unable to vote: " + names(failed);
         }
         return quorum
@@ -55,16 +56,15 @@ final class NoLeaderReason {
                         : "; waiting one election timeout for an existing leader");
     }
 
-    private static List<NodeId> heard(ElectionState state, VoterSet voters) {
-        List<Member> others =
-                state.liveVoters().stream().map(PeerLiveness.Voter::member).toList();
+    private static List<NodeId> reachable(ElectionState state, VoterSet voters) {
+        List<Member> others = state.liveMembers();
         return voters.members().stream()
                 .filter(voter -> voter.equals(state.self) || others.contains(voter))
                 .map(Member::node)
                 .toList();
     }
 
-    private static String names(List<NodeId> nodes) {
+    static String names(List<NodeId> nodes) {
         return nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
     }
 }

@@ -90,7 +90,7 @@ final class TransferCoordinator {
         } else if (request != null) {
             fail(state.self.node() + " is already transferring leadership");
         } else if (successor != null && !voters().contains(successor)) {
-            fail(successor + " is not a voter of this cluster; voters: " + names(voters()));
+            fail(successor + " is not a voter of this cluster; voters: " + NoLeaderReason.names(voters()));
         } else if (state.self.node().equals(successor)) {
             fail(successor + " is already the leader");
         } else {
@@ -112,10 +112,6 @@ final class TransferCoordinator {
 
     private List<NodeId> voters() {
         return state.configuration().voters().stream().map(Member::node).toList();
-    }
-
-    private static String names(List<NodeId> nodes) {
-        return nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
     }
 
     private void fail(String reason) {

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.management.MBeanAttributeInfo;
-import javax.management.MBeanFeatureInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
@@ -40,21 +39,21 @@ abstract class DescribedMBean extends StandardMBean {
 
     @Override
     protected String getDescription(MBeanAttributeInfo info) {
-        return describe(info, (info.isIs() ? "is" : "get") + info.getName(), 0)
+        return describe((info.isIs() ? "is" : "get") + info.getName(), 0)
                 .map(Description::value)
                 .orElseGet(() -> super.getDescription(info));
     }
 
     @Override
     protected String getDescription(MBeanOperationInfo info) {
-        return describe(info, info.getName(), info.getSignature().length)
+        return describe(info.getName(), info.getSignature().length)
                 .map(Description::value)
                 .orElseGet(() -> super.getDescription(info));
     }
 
     @Override
     protected int getImpact(MBeanOperationInfo info) {
-        boolean reads = describe(info, info.getName(), info.getSignature().length)
+        boolean reads = describe(info.getName(), info.getSignature().length)
                 .map(Description::reads)
                 .orElse(false);
         return reads ? MBeanOperationInfo.INFO : MBeanOperationInfo.ACTION;
@@ -67,7 +66,7 @@ abstract class DescribedMBean extends StandardMBean {
                 .orElse(parameter.getName());
     }
 
-    private Optional<Description> describe(MBeanFeatureInfo info, String method, int parameters) {
+    private Optional<Description> describe(String method, int parameters) {
         return method(method, parameters).map(m -> m.getAnnotation(Description.class));
     }
 

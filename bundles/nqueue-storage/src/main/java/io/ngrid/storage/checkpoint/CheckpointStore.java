@@ -261,7 +261,7 @@ public final class CheckpointStore implements Checkpoints {
     public synchronized @Nullable Snapshot pin() {
         CheckpointFile file = current;
         try {
-            return file == null ? null : PinnedSnapshot.of(disk, pins, file, CurrentFile.bodies(group, generation));
+            return file == null ? null : new PinnedSnapshot(disk, pins, file, CurrentFile.bodies(group, generation));
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + file.path, e);
         }

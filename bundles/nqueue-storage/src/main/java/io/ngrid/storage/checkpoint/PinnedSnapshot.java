@@ -22,42 +22,30 @@ public final class PinnedSnapshot implements Snapshot {
     private final long index;
     private final long epoch;
     private final String bodies;
-    private final List<String> paths;
-    private final List<Long> lengths;
+    private final List<String> paths = new ArrayList<>();
+    private final List<Long> lengths = new ArrayList<>();
     private final long length;
     private @Nullable DiskFile open;
     private int openFile;
     private boolean closed;
 
-    private PinnedSnapshot(
-            Disk disk,
-            PinnedFiles pins,
-            long index,
-            long epoch,
-            String bodies,
-            List<String> paths,
-            List<Long> lengths) {
+    /** Pins a checkpoint and the segments that it lists. */
+    PinnedSnapshot(Disk disk, PinnedFiles pins, CheckpointFile checkpoint, String bodies) throws IOException {
         this.disk = disk;
         this.pins = pins;
-        this.index = index;
-        this.epoch = epoch;
+        this.index = checkpoint.index;
+        this.epoch = checkpoint.epoch;
         this.bodies = bodies;
-        this.paths = paths;
-        this.lengths = lengths;
-        this.length = lengths.stream().mapToLong(Long::longValue).sum();
-    }
-
-    static PinnedSnapshot of(Disk disk, PinnedFiles pins, CheckpointFile checkpoint, String bodies) throws IOException {
-        List<String> paths = new ArrayList<>(List.of(checkpoint.path));
-        List<Long> lengths = new ArrayList<>(List.of(checkpoint.size()));
+        paths.add(checkpoint.path);
+        lengths.add(checkpoint.size());
         for (Map.Entry<Long, List<ListedSegment>> queue : checkpoint.queues().entrySet()) {
             for (ListedSegment segment : queue.getValue()) {
                 paths.add(path(bodies, queue.getKey(), segment));
                 lengths.add(segment.length());
             }
         }
+        this.length = lengths.stream().mapToLong(Long::longValue).sum();
         pins.pin(paths);
-        return new PinnedSnapshot(disk, pins, checkpoint.index, checkpoint.epoch, bodies, paths, lengths);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ngrid.storage.file;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** An incremental CRC32C with a seed, so that bytes copied from another file fail verification. */
@@ -25,6 +26,16 @@ public final class Checksum {
 
     int value() {
         return (int) crc.getValue();
+    }
+
+    /** Returns the checksum of a record whose own four-byte checksum field, at the given offset, counts as zero. */
+    static int ofRecord(byte[] bytes, int length, int checksumOffset) {
+        return of(
+                ByteBuffer.wrap(Arrays.copyOf(bytes, length))
+                        .putInt(checksumOffset, 0)
+                        .array(),
+                0,
+                length);
     }
 
     public static int of(byte[] bytes, int offset, int length) {

@@ -82,7 +82,8 @@ public final class NioDisk implements Disk {
             throw e;
         } catch (IOException e) {
             throw new IOException(
-                    "data directory " + this.root + " cannot be created (" + reason(e)
+                    "data directory " + this.root + " cannot be created ("
+                            + e.getClass().getSimpleName() + ": " + e.getMessage()
                             + "): create it or choose another one, and make it writable for the user that runs this process",
                     e);
         }
@@ -443,9 +444,5 @@ public final class NioDisk implements Disk {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
                 }
                 : new FileAttribute<?>[0];
-    }
-
-    private static String reason(IOException e) {
-        return e.getClass().getSimpleName() + ": " + e.getMessage();
     }
 }

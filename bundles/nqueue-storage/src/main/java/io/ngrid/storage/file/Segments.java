@@ -36,9 +36,8 @@ public final class Segments {
     public static List<Long> numbers(Disk disk, String directory, String suffix) throws IOException {
         List<Long> numbers = new ArrayList<>();
         for (String name : disk.list(directory)) {
-            String stem = name.endsWith(suffix) ? name.substring(0, name.length() - suffix.length()) : "";
-            if (stem.length() >= 16 && stem.length() <= 18 && stem.chars().allMatch(c -> c >= '0' && c <= '9')) {
-                numbers.add(Long.parseLong(stem));
+            if (isSegmentName(name, suffix)) {
+                numbers.add(Long.parseLong(name, 0, name.length() - suffix.length(), 10));
             }
         }
         numbers.sort(null);
@@ -48,10 +47,14 @@ public final class Segments {
     /** Throws if a file has the given suffix but no valid segment number. */
     public static void checkNames(Disk disk, String directory, String suffix) throws IOException {
         for (String name : disk.list(directory)) {
-            if (name.endsWith(suffix) && !name.matches("[0-9]{16,18}\\Q" + suffix + "\\E")) {
+            if (name.endsWith(suffix) && !isSegmentName(name, suffix)) {
                 throw new CorruptionException(path(directory, name), 0, "invalid segment file name");
             }
         }
+    }
+
+    private static boolean isSegmentName(String name, String suffix) {
+        return name.matches("[0-9]{16,18}" + Pattern.quote(suffix));
     }
 
     public static long fileSize(Disk disk, String path) throws IOException {

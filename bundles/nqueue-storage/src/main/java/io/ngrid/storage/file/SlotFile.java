@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +121,7 @@ public final class SlotFile implements AutoCloseable {
             throw new CorruptionException(path, 0, "neither of its two slots is valid");
         }
         Slot newest = second == null || (first != null && first.counter >= second.counter) ? first : second;
-        return java.util.Objects.requireNonNull(newest);
+        return Objects.requireNonNull(newest);
     }
 
     /** Returns the value of the last successful write. */
@@ -191,7 +192,7 @@ public final class SlotFile implements AutoCloseable {
                 .putInt(slot.value.length)
                 .putInt(0)
                 .put(slot.value);
-        bytes.putInt(20, crc(bytes.array(), HEADER + slot.value.length));
+        bytes.putInt(20, Checksum.of(bytes.array(), 0, bytes.capacity()));
         return bytes.clear();
     }
 
@@ -203,14 +204,8 @@ public final class SlotFile implements AutoCloseable {
         if (buffer.getLong(0) != magic || length < 0 || length > slotBytes - HEADER) {
             return null;
         }
-        return buffer.getInt(20) == crc(bytes, HEADER + length)
+        return buffer.getInt(20) == Checksum.ofRecord(bytes, HEADER + length, 20)
                 ? new Slot(buffer.getLong(8), Arrays.copyOfRange(bytes, HEADER, HEADER + length))
                 : null;
-    }
-
-    private static int crc(byte[] bytes, int length) {
-        byte[] covered = Arrays.copyOf(bytes, length);
-        Arrays.fill(covered, 20, HEADER, (byte) 0);
-        return Checksum.of(covered, 0, length);
     }
 }

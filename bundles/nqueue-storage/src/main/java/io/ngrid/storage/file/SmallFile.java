@@ -22,7 +22,7 @@ public final class SmallFile {
         String temporary = path + ".tmp";
         ByteBuffer bytes = ByteBuffer.allocate(HEADER + body.length);
         bytes.putLong(magic).putInt(body.length).putInt(0).put(body);
-        bytes.putInt(12, crc(bytes.array()));
+        bytes.putInt(12, Checksum.of(bytes.array(), 0, bytes.capacity()));
         disk.delete(temporary);
         try (DiskFile file = disk.open(temporary, true)) {
             file.write(new ByteBuffer[] {bytes.flip()}, 0);
@@ -51,16 +51,10 @@ public final class SmallFile {
             if (read != size || buffer.getLong(0) != magic) {
                 throw new CorruptionException(path, 0, "invalid magic number");
             }
-            if (buffer.getInt(8) != size - HEADER || buffer.getInt(12) != crc(bytes)) {
+            if (buffer.getInt(8) != size - HEADER || buffer.getInt(12) != Checksum.ofRecord(bytes, bytes.length, 12)) {
                 throw new CorruptionException(path, 8, "checksum mismatch");
             }
             return Arrays.copyOfRange(bytes, HEADER, bytes.length);
         }
-    }
-
-    private static int crc(byte[] bytes) {
-        byte[] covered = bytes.clone();
-        Arrays.fill(covered, 12, 16, (byte) 0);
-        return Checksum.of(covered, 0, covered.length);
     }
 }

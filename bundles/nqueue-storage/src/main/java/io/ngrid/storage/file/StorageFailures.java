@@ -32,6 +32,14 @@ public final class StorageFailures {
         return new UnfinishedException("cannot " + operation + " in " + disk.root() + ": " + e.getMessage(), e);
     }
 
+    public static void close(Disk disk, String operation) {
+        try {
+            disk.close();
+        } catch (IOException e) {
+            throw of(disk, operation, e);
+        }
+    }
+
     public static void force(DiskFile file, String path) {
         try {
             file.force();

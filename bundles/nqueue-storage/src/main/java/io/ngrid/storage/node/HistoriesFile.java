@@ -57,10 +57,10 @@ final class HistoriesFile {
             out.writeLong(history.end());
             out.writeLong(history.acknowledged());
             out.writeInt(history.votes().size());
-            for (StorageHistory.VoteRecord promise : history.votes()) {
-                out.writeLong(promise.epoch());
-                out.writeLong(promise.nonce());
-                out.writeLong(promise.end());
+            for (StorageHistory.VoteRecord vote : history.votes()) {
+                out.writeLong(vote.epoch());
+                out.writeLong(vote.nonce());
+                out.writeLong(vote.end());
             }
         }
         SmallFile.replace(disk, group, NAME, MAGIC, bytes.toByteArray());
@@ -78,11 +78,11 @@ final class HistoriesFile {
             Member member = new Member(new NodeId(in.readUTF()), new StorageId(new UUID(in.readLong(), in.readLong())));
             long end = in.readLong();
             long acknowledged = in.readLong();
-            List<StorageHistory.VoteRecord> promises = new ArrayList<>();
+            List<StorageHistory.VoteRecord> votes = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                promises.add(new StorageHistory.VoteRecord(in.readLong(), in.readLong(), in.readLong()));
+                votes.add(new StorageHistory.VoteRecord(in.readLong(), in.readLong(), in.readLong()));
             }
-            histories.add(new Known(member, new StorageHistory(promises, end, acknowledged)));
+            histories.add(new Known(member, new StorageHistory(votes, end, acknowledged)));
         }
         return histories;
     }

@@ -57,7 +57,7 @@ public final class NodeStorage implements Storage {
             throw StorageFailures.of(disk, "open the storage", e);
         } finally {
             if (!done) {
-                closeAfterFailure(disk);
+                StorageFailures.close(disk, "release the lock");
             }
         }
     }
@@ -233,13 +233,5 @@ public final class NodeStorage implements Storage {
     private void replace(Identity next) throws IOException {
         write(disk, next, group);
         identity = next;
-    }
-
-    private static void closeAfterFailure(Disk disk) {
-        try {
-            disk.close();
-        } catch (IOException e) {
-            throw StorageFailures.of(disk, "release the lock", e);
-        }
     }
 }

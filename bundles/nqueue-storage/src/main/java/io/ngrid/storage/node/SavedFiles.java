@@ -65,7 +65,7 @@ public final class SavedFiles implements SavedState {
             throw StorageFailures.of(disk, "read the files", e);
         } finally {
             if (!done) {
-                close(disk);
+                StorageFailures.close(disk, "close the files");
             }
         }
     }
@@ -227,14 +227,6 @@ public final class SavedFiles implements SavedState {
 
     @Override
     public void close() {
-        close(disk);
-    }
-
-    private static void close(Disk disk) {
-        try {
-            disk.close();
-        } catch (IOException e) {
-            throw StorageFailures.of(disk, "close the files", e);
-        }
+        StorageFailures.close(disk, "close the files");
     }
 }

@@ -136,8 +136,8 @@ public final class VoteFile implements VoteStore, AutoCloseable {
                 bytes.putLong(storage.value().getMostSignificantBits())
                         .putLong(storage.value().getLeastSignificantBits());
             }
-            for (StorageHistory.VoteRecord promise : history.votes()) {
-                bytes.putLong(promise.epoch()).putLong(promise.nonce()).putLong(promise.end());
+            for (StorageHistory.VoteRecord entry : history.votes()) {
+                bytes.putLong(entry.epoch()).putLong(entry.nonce()).putLong(entry.end());
             }
         }
         return Arrays.copyOf(bytes.array(), bytes.position());
@@ -156,10 +156,10 @@ public final class VoteFile implements VoteStore, AutoCloseable {
     }
 
     private static StorageHistory decodeHistory(ByteBuffer in) {
-        List<StorageHistory.VoteRecord> promises = new ArrayList<>();
+        List<StorageHistory.VoteRecord> votes = new ArrayList<>();
         while (in.hasRemaining()) {
-            promises.add(new StorageHistory.VoteRecord(in.getLong(), in.getLong(), in.getLong()));
+            votes.add(new StorageHistory.VoteRecord(in.getLong(), in.getLong(), in.getLong()));
         }
-        return new StorageHistory(promises, 0, 0);
+        return new StorageHistory(votes, 0, 0);
     }
 }

@@ -164,19 +164,9 @@ public final class QueueSegment {
         return path;
     }
 
-    /** Returns how many times the segment has been compacted. */
-    public int copy() {
-        return copy;
-    }
-
     /** Returns the length of the valid data. Any further bytes belong to an incomplete write. */
     public long length() {
         return length;
-    }
-
-    /** Returns whether the segment has a footer and accepts no more elements. */
-    public boolean isSealed() {
-        return sealed;
     }
 
     public long first() {

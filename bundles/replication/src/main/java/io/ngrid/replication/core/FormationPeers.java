@@ -19,8 +19,7 @@ final class FormationPeers {
     }
 
     void disconnected(Member member) {
-        Connection connection = of(member);
-        if (connection != null) {
+        if (of(member) != null) {
             connections.remove(member.node());
         }
     }

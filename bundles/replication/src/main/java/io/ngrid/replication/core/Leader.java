@@ -145,10 +145,10 @@ final class Leader {
         selector.prefer(node);
     }
 
-    void onDiskStatus(Member from, boolean weak) {
+    void onDiskStatus(Member from, boolean degraded) {
         Progress follower = followers.get(from);
         if (follower != null) {
-            follower.onDiskStatus(weak);
+            follower.onDiskStatus(degraded);
         }
     }
 

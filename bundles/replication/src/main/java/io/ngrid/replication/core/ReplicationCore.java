@@ -67,22 +67,22 @@ public final class ReplicationCore implements Replication {
             disconnected(peer.peer());
         } else if (event instanceof ReplicationEvent.Requested requested) {
             requested(requested, out, nowNanos);
-        } else if (event instanceof ReplicationEvent.FetchNeeded wanted) {
-            catchUp.sendFetch(wanted.from(), wanted.number(), out);
-        } else if (event instanceof ReplicationEvent.FetchReceived asked) {
-            catchUp.onFetch(asked.from(), asked.fetch(), epoch, out);
+        } else if (event instanceof ReplicationEvent.FetchNeeded needed) {
+            catchUp.sendFetch(needed.from(), needed.number(), out);
+        } else if (event instanceof ReplicationEvent.FetchReceived request) {
+            catchUp.onFetch(request.from(), request.fetch(), epoch, out);
         } else if (event instanceof ReplicationEvent.EntriesFetched fetched) {
             entriesFetched(fetched.entries(), out, nowNanos);
-        } else if (event instanceof ReplicationEvent.LeaderCommit heard) {
-            commitHeard(heard, out);
+        } else if (event instanceof ReplicationEvent.LeaderCommit commit) {
+            onLeaderCommit(commit, out);
         } else if (event instanceof ReplicationEvent.Flushed flushed) {
             flushed(flushed.ticket(), out);
         } else if (event instanceof ReplicationEvent.DeadlineSet set) {
             local.deadline(set.logTime());
         } else if (event instanceof ReplicationEvent.Proposed proposed) {
             requireLeader(proposed).onProposed(proposed.proposals(), connected.values(), out, nowNanos);
-        } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
-            requireLeader(handOver).transferLeadership(handOver.voter(), out, nowNanos);
+        } else if (event instanceof ReplicationEvent.PrepareTransfer transfer) {
+            requireLeader(transfer).transferLeadership(transfer.voter(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.WritesRefused writes) {
             requireLeader(writes).setWritesRefused(writes.refused(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.ReadRequested read) {
@@ -106,8 +106,8 @@ public final class ReplicationCore implements Replication {
             leader.onAck(acked.from(), acked.ack(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.Echoed echoed) {
             leader.onHeartbeatEcho(echoed.from(), echoed.round());
-        } else if (event instanceof ReplicationEvent.DiskReported shown) {
-            leader.onDiskStatus(shown.from(), shown.impaired());
+        } else if (event instanceof ReplicationEvent.DiskReported report) {
+            leader.onDiskStatus(report.from(), report.impaired());
         } else if (event instanceof ReplicationEvent.BusiestNodeChanged moved) {
             leader.preferFollower(moved.node());
         } else if (event instanceof ReplicationEvent.SnapshotPinned pinned) {
@@ -201,9 +201,9 @@ public final class ReplicationCore implements Replication {
         catchUp.onFetched(fetched, follower.adoptFetched(fetched, out, nowNanos), out);
     }
 
-    private void commitHeard(ReplicationEvent.LeaderCommit heard, Effects out) {
-        if (leader == null && heard.epoch() == epoch) {
-            follower.onCommitIndex(heard.commitIndex(), heard.releaseIndex(), out);
+    private void onLeaderCommit(ReplicationEvent.LeaderCommit commit, Effects out) {
+        if (leader == null && commit.epoch() == epoch) {
+            follower.onCommitIndex(commit.commitIndex(), commit.releaseIndex(), out);
         }
     }
 

@@ -225,13 +225,9 @@ public record TextOperations(NGridNode node) {
                         .decode(ByteBuffer.wrap(body))
                         .toString();
             } catch (CharacterCodingException e) {
-                return hex(body);
+                // binary data
             }
         }
-        return hex(body);
-    }
-
-    private static String hex(byte[] body) {
         return HEX + HexFormat.of().formatHex(body);
     }
 }
