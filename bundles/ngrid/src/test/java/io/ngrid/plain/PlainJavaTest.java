@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node runs with this one artifact on the class path. */
 class PlainJavaTest {
     @Test
-    void aNodeWithAQueue(@TempDir Path directory) throws InterruptedException {
+    void exposesNodeAndQueue(@TempDir Path directory) throws InterruptedException {
         NGridConfig config = NGridConfig.builder()
                 .nodeId("node-1")
                 .port(0)

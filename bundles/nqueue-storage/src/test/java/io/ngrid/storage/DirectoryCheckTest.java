@@ -191,7 +191,7 @@ class DirectoryCheckTest {
 
     /** Power failures leave torn log tails, unreferenced files and bodies written after the last checkpoint. */
     @Test
-    void crashRemainsAreNeverReportedAsCorrupt() throws IOException {
+    void crashLeftoversAreNeverReportedAsCorrupt() throws IOException {
         int torn = 0;
         int left = 0;
         int longer = 0;

@@ -85,9 +85,9 @@ final class StorageMutants {
             mutant(
                     "108",
                     "queue segment not truncated to its checkpointed length",
-                    "DirectoryCheckTest#crashRemainsAreNeverReportedAsCorrupt",
+                    "DirectoryCheckTest#crashLeftoversAreNeverReportedAsCorrupt",
                     "segment/QueueStore.java",
-                    "truncateFile(segment, entry.length);",
+                    "segment.truncateFile(entry.length);",
                     ""),
             mutant(
                     "24",
@@ -383,7 +383,7 @@ final class StorageMutants {
                     "data left by a killed process rewritten but not synced",
                     "NQueueTest#H42_recoveryRewritesDataCachedAfterFailedFsync",
                     "segment/QueueRecovery.java",
-                    "        StorageFailures.force(segment.file, segment.path);\n",
+                    "        segment.force();\n",
                     ""),
             mutant(
                     "133",

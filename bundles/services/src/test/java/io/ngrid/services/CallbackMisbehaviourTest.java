@@ -285,7 +285,7 @@ class CallbackMisbehaviourTest {
 
     /** Every interface that the API declares or accepts needs a row, unless it is listed here. */
     @Test
-    void everyKindOfCallbackHasARow() throws Exception {
+    void coversEveryCallbackKind() throws Exception {
         Set<String> implementedByNGrid = Set.of(
                 "AtomicPart",
                 "ClusterReady",

@@ -198,7 +198,7 @@ class RefusalTest {
     }
 
     @Test
-    void numbersInARefusalDoNotDependOnTheLocale() throws Exception {
+    void refusalMessagesIgnoreDefaultLocale() throws Exception {
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {

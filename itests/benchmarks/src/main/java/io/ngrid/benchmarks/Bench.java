@@ -148,7 +148,7 @@ public final class Bench {
         System.out.println("bench: " + report);
         if (!bench.appends().isEmpty()) {
             Path plot = settings.out().resolve("storage.svg");
-            Plot.write("Elements appended a second", "elements/s", bench.appends(), plot);
+            Plot.write("Elements appended per second", "elements/s", bench.appends(), plot);
             System.out.println("bench: " + plot);
         }
         Workspace.delete(stores);

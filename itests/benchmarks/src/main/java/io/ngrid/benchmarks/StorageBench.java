@@ -91,7 +91,7 @@ final class StorageBench {
         Table table = new Table(
                 "Append, " + load,
                 "store",
-                "answered means on",
+                "acknowledged when on",
                 "elements/s",
                 "min .. max",
                 "to bare",
@@ -148,10 +148,9 @@ final class StorageBench {
     private Table latency(int threads) throws Exception {
         Load load = new Load(threads, SMALL, 1);
         Table table = new Table(
-                "Latency of an append that is due at a fixed rate, " + load + ", " + CALLS_PER_SECOND
-                        + " a second, in us",
+                "Append latency at a fixed rate, " + load + ", " + CALLS_PER_SECOND + " per second, in us",
                 "store",
-                "answered means on",
+                "acknowledged when on",
                 "p50",
                 "p99",
                 "p99.9",
@@ -212,7 +211,7 @@ final class StorageBench {
                     "elements/s",
                     "min .. max",
                     "MB/s of elements",
-                    "of it opening ms",
+                    "of which open ms",
                     "to bare");
             for (Contender contender : rounds.contenders()) {
                 table.row(
@@ -245,7 +244,7 @@ final class StorageBench {
 
     private Table cost() throws Exception {
         Table table = new Table(
-                "What an element of 100 B costs: bytes written to the disk and fsyncs an element",
+                "Cost per 100 B element: bytes written to disk and fsyncs",
                 "store",
                 "bytes, 1 thread",
                 "fsyncs, 1 thread",
@@ -272,13 +271,13 @@ final class StorageBench {
 
     private Table waiting() throws IOException, InterruptedException {
         Table table = new Table(
-                "Memory with elements of 100 B waiting, and the start after the process was killed (PROCESS: closed)",
+                "Memory with a backlog of 100 B elements, and startup after a kill (PROCESS: after a close)",
                 "store",
                 "waiting",
                 "more memory MiB",
                 "elements at start",
                 "start s",
-                "memory after it MiB");
+                "memory after start MiB");
         List<Contender> started = new ArrayList<>(Contenders.distinctFormats(contenders));
         started.addAll(settings.select(List.of(Contenders.NODE)));
         for (Contender contender : started) {

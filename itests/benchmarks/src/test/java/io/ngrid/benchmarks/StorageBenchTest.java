@@ -67,7 +67,7 @@ class StorageBenchTest {
         Bench.storage(tiny("latency", "scan", "cost", "NQueue", "bare"), "smoke");
         assertThat(directory.resolve("storage.txt"))
                 .content()
-                .contains("Latency", "Open and read all", "What an element");
+                .contains("Latency", "Open and read all", "Cost per 100 B element");
     }
 
     @Test

@@ -64,7 +64,7 @@ final class Recording {
         LogPosition snapshot = node.installing;
         node.installing = null;
         if (snapshot != null && snapshot.index() == appliedIndex) {
-            String kept = log.firstIndex() <= appliedIndex ? "kept" : "begun anew";
+            String kept = log.firstIndex() <= appliedIndex ? "kept" : "restarted";
             steps.add("install", id, snapshot.index(), snapshot.epoch(), kept);
         }
         List<Long> found = new ArrayList<>();
@@ -190,7 +190,7 @@ final class Recording {
         } else if (event instanceof ReplicationEvent.Requested requested) {
             requested(id, node, requested.request(), truncateFrom, appended, effects);
         } else if (event instanceof ReplicationEvent.LeaderCommit leaderCommit && node.leaderEpoch == 0) {
-            commitHeard(id, node, leaderCommit, effects);
+            onLeaderCommit(id, node, leaderCommit, effects);
         } else if (event instanceof ReplicationEvent.Flushed flushed) {
             node.log.reported.flushed(flushed.ticket());
             if (node.leaderEpoch > 0) { // the leader's own disk counts like any other [R2]
@@ -276,7 +276,7 @@ final class Recording {
     }
 
     /** A commit index in a heartbeat is modelled as an empty request at position 0. */
-    private void commitHeard(
+    private void onLeaderCommit(
             NodeId id, RecordedNode node, ReplicationEvent.LeaderCommit leaderCommit, List<ReplicationEffect> effects) {
         if (commit(node, effects)) {
             steps.add(

@@ -39,9 +39,9 @@ final class ElectionStats {
     /** A human-readable summary. */
     List<String> lines() {
         return List.of(
-                line("elections after faults, time-outs", afterFaults),
-                line("failovers after a kill, time-outs", kills),
-                line("failovers after a power cut, time-outs", powerCuts),
+                line("elections after faults, timeouts", afterFaults),
+                line("failovers after a kill, timeouts", kills),
+                line("failovers after a power cut, timeouts", powerCuts),
                 line("messages of a failover", messages),
                 line("epochs of a failover", epochs));
     }

@@ -115,7 +115,7 @@ final class SimulatedCluster {
     }
 
     /**
-     * Adds a new node that lists all others as peers but is in nobody's peer list. It is monitored, but is not part of
+     * Adds a new node that lists all others as peers but is not listed by any of them. It is monitored, but is not part of
      * {@link #nodes()}.
      */
     SimulatedNode addUnlisted(String id, long minDelayNanos, long maxDelayNanos) {

@@ -5,7 +5,7 @@ import io.ngrid.testkit.Loss;
 import java.util.SplittableRandom;
 
 /**
- * A new node that lists all others as peers but is in nobody's peer list. It must never become a voter or disrupt the
+ * A new node that lists all others as peers but is not listed by any of them. It must never become a voter or disrupt the
  * cluster. It joins as a learner [M2], or reports that it was refused if the feature level is too low [M1].
  */
 final class UnlistedNode {

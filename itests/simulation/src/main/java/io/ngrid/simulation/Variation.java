@@ -10,7 +10,7 @@ enum Variation {
     CONFIGURATIONS(30),
     /** Some values exceed the limits for sending, caching, comparing and buffering. */
     LARGE_VALUES(15),
-    /** A node that is in nobody's peer list tries to join [M1]. */
+    /** A node that no other node lists as a peer tries to join [M1]. */
     UNLISTED_NODE(15),
     /** Settled requests are replayed after the request that settled them [S1]. Real connections never do this. */
     SETTLED_REQUESTS(15),

@@ -93,7 +93,7 @@ class OpensslFilesTest {
 
     @ParameterizedTest
     @CsvSource({"node.p12", "legacy.p12", "empty.p12", "legacy-empty.p12"})
-    void aKeyStoreDoesNotMakeTheIssuersOfItsKeyTrusted(String store) throws Exception {
+    void doesNotTrustIssuersOfKeyStoreEntry(String store) throws Exception {
         Tls settings = settings("node.p12", null, store, "password");
         TlsSelfTest.run(load(settings));
         PeerTrustManager trust = new PeerTrustManager(TlsFiles.read(settings).trusted(), store);
@@ -128,7 +128,7 @@ class OpensslFilesTest {
 
     @ParameterizedTest
     @CsvSource({"JKS,", "PKCS12, password"})
-    void storeWithTrustedEntriesDoesNotTrustTheIssuerOfItsKey(String type, String password) throws Exception {
+    void doesNotTrustKeyIssuerInStoreWithTrustedEntries(String type, String password) throws Exception {
         Tls settings = settings("ec.crt ca.crt", "ec.key", "ca.crt", password);
         TlsFiles.KeyEntry own = TlsFiles.read(settings).keyEntry();
         KeyStore store = KeyStore.getInstance(type);
@@ -144,14 +144,13 @@ class OpensslFilesTest {
     @ParameterizedTest
     @CsvSource({"chain.crt, ca.crt, 2021", "of-old-ca.crt, old-ca.crt, 2021", "ec.crt mid.crt, old-ca.crt ca.crt, 2110"
     })
-    void expiryIsTheEarliestOnThePathToTheAuthority(String certificate, String trusted, String year)
-            throws IOException {
+    void usesEarliestExpiryInCertificatePath(String certificate, String trusted, String year) throws IOException {
         assertThat(load(settings(certificate, "ec.key", trusted, null)).expires())
                 .isEqualTo(Instant.parse(year + "-01-01T00:00:00Z"));
     }
 
     @Test
-    void bothEndsNameAnExpiredIntermediate() throws IOException {
+    void bothEndsReportExpiredIntermediate() throws IOException {
         Tls settings = settings("chain.crt", "ec.key", "ca.crt", null);
         assertThatThrownBy(() -> TlsSelfTest.run(load(settings)))
                 .hasMessageContainingAll("CN=mid", "has expired (2021");
@@ -188,7 +187,7 @@ class OpensslFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"old-ca.crt ca.crt", "trust.p12"})
-    void reloadRejectsEveryPrefixOfTheAuthorities(String names) throws Exception {
+    void reloadRejectsTruncatedAuthorityFile(String names) throws Exception {
         Tls settings = settings("ec.crt", "ec.key", names, "password");
         NodeTls tls = open(settings);
         byte[] whole = Files.readAllBytes(settings.trusted());
@@ -201,7 +200,7 @@ class OpensslFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-----BEG", "-----BEGIN CERTIFICATE-----\nAAAA"})
-    void incompleteBlockIsToleratedOnlyInTheFileThatTheNodeStartedWith(String tail) throws IOException {
+    void toleratesIncompleteBlockOnlyIfPresentAtStartup(String tail) throws IOException {
         Tls settings = settings("ec.crt", "ec.key", "ca.crt", null);
         NodeTls running = open(settings);
         Files.writeString(settings.trusted(), tail, StandardOpenOption.APPEND);
@@ -217,8 +216,7 @@ class OpensslFilesTest {
         "of-old-ca.crt, old-ca.crt, of-old-ca.crt old-ca.crt",
         "expired.crt, ca.crt, ec.crt"
     })
-    void checkThatTheCurrentFilesFailDoesNotBlockRenewal(String certificate, String trusted, String next)
-            throws IOException {
+    void existingProblemDoesNotBlockRenewal(String certificate, String trusted, String next) throws IOException {
         Tls settings = settings(certificate, "ec.key", trusted, null);
         NodeTls tls = open(settings);
         write(settings.certificate(), next);

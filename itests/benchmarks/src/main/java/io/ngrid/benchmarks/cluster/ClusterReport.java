@@ -85,7 +85,7 @@ final class ClusterReport {
         Path latencyPlot = out.resolve("cluster-p99.svg");
         Files.writeString(report, text);
         Files.write(csv, lines);
-        Plot.write("Calls a second, three nodes", "calls/s", withoutMachine(rates), ratePlot);
+        Plot.write("Calls per second, three nodes", "calls/s", withoutMachine(rates), ratePlot);
         Plot.write("p99 of a call, three nodes", "us", withoutMachine(p99), latencyPlot);
         System.out.println("bench: " + report + " " + csv + " " + ratePlot + " " + latencyPlot);
     }
@@ -102,10 +102,11 @@ final class ClusterReport {
         if (peers.contains(Peer.NGRID) && peers.size() > 1) {
             List<Peer> others =
                     peers.stream().filter(peer -> peer != Peer.NGRID).toList();
-            text.append(table("NGrid's rate to the peer's", others, this::rateRatio))
-                    .append(table("NGrid's p99 to the peer's", others, (work, peer) -> ratio(p99, work, peer)));
+            text.append(table("NGrid's rate relative to the peer's", others, this::rateRatio))
+                    .append(table(
+                            "NGrid's p99 relative to the peer's", others, (work, peer) -> ratio(p99, work, peer)));
         }
-        return text.append(table("Calls a second", peers, this::rate))
+        return text.append(table("Calls per second", peers, this::rate))
                 .append(table(
                         "Latency of a call in ms: p50, p99, p99.9",
                         peers,
@@ -124,7 +125,7 @@ final class ClusterReport {
         List<Object> columns = new ArrayList<>(List.of(CpuTime.Part.values()));
         columns.add(BUSY);
         Table table = new Table(
-                "What a call of NGrid's uses of the processors in us, on all three nodes",
+                "CPU time per NGrid call in us, on all three nodes",
                 Stream.concat(Stream.of(""), columns.stream().map(Object::toString))
                         .toArray(String[]::new));
         processors.forEach((work, rounds) -> table.row(Stream.concat(
@@ -146,7 +147,7 @@ final class ClusterReport {
     }
 
     private String machine() {
-        Table table = new Table("This machine in us", "", "p50", "p99", "p99.9");
+        Table table = new Table("Machine baseline in us", "", "p50", "p99", "p99.9");
         for (String work : List.of(FSYNC, ROUND_TRIP)) {
             table.row(
                     work,

@@ -103,7 +103,8 @@ public record FailoverBench(int kills, Path out) {
     private void report(String header, List<Long> millis) throws IOException {
         Histogram histogram = new Histogram(HIGHEST_MILLIS, 3);
         millis.forEach(histogram::recordValue);
-        StringBuilder text = new StringBuilder(header + "\n\nFrom the leader's end to the next answered offer, " + kills
+        StringBuilder text = new StringBuilder(header + "\n\nFrom killing the leader to the next acknowledged offer, "
+                + kills
                 + " times: p50 " + histogram.getValueAtPercentile(50) + " ms, p99 " + histogram.getValueAtPercentile(99)
                 + " ms, max " + histogram.getMaxValue() + " ms\n\n");
         int from = 0;

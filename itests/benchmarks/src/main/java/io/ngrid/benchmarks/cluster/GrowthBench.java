@@ -48,7 +48,7 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
         Path plot = out.resolve("growth.svg");
         Files.writeString(report, text);
         Files.write(csv, lines);
-        Plot.write("Calls a second by size", "calls/s", rates, plot);
+        Plot.write("Calls per second by size", "calls/s", rates, plot);
         System.out.println("bench: " + report + " " + csv + " " + plot);
     }
 
@@ -80,7 +80,8 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
 
     private static Table table(Growth growth, Rounds<Integer> rates) {
         int smallest = rates.contenders().get(0);
-        Table table = new Table(growth.toString(), "", "calls a second", "cost of a call to that with " + smallest);
+        Table table =
+                new Table(growth.toString(), "", "calls per second", "cost per call relative to size " + smallest);
         for (int size : rates.contenders()) {
             table.row(
                     String.format(Locale.ROOT, "%,d", size),

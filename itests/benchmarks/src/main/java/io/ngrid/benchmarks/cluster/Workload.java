@@ -59,7 +59,7 @@ public enum Workload {
             100,
             (cluster, number) -> cluster.follower().get(key(number))),
     /** A fixed rate that even the slowest product can sustain. */
-    PACED("1,000 offers a second, 16 threads, 100 B", 16, 100, (cluster, number) -> offer(cluster.follower(), 100));
+    PACED("1,000 offers per second, 16 threads, 100 B", 16, 100, (cluster, number) -> offer(cluster.follower(), 100));
 
     private static final int KEYS = 10_000;
     private static final long PER_SECOND = 1_000;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Entries commit on C nodes and are acknowledged on W nodes [R2]. Checks which operations still succeed as nodes fail
  * one by one, for every W in clusters of one to five.
  */
-class EveryQuorumTest {
+class QuorumSizesTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 
     static Stream<Arguments> quorums() {
