@@ -5,7 +5,6 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.loop.NodeDependencies;
-import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.NodeOptions;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.lanes.ThreadLanes;
@@ -110,7 +109,7 @@ public final class NGridNodes {
                 () -> Recovery.openDisk(storage, config.dataDirectory(), random),
                 lanes,
                 random);
-        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));
+        RunningNode node = new RunningNode(config, dependencies);
         node.start();
         return node;
     }

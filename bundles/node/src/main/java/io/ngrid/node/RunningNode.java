@@ -28,6 +28,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.state.GridState;
@@ -52,7 +53,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,7 +75,8 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     private static final long GRACE_NANOS = 500_000_000L;
 
     private final NGridConfig config;
-    private final NodeEngine engine;
+    private final long timeoutNanos;
+    final NodeEngine engine;
     private final EventLoopClient client;
     private final StorageFactory storage;
     private final CatalogClient definitions;
@@ -89,23 +90,24 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     private final NodeListeners listeners;
 
-    RunningNode(NGridConfig config, StorageFactory storage, Function<NodeEngine.Listener, NodeEngine> engine) {
+    RunningNode(NGridConfig config, NodeDependencies dependencies) {
         this.config = config;
-        this.storage = storage;
+        this.storage = dependencies.storage();
+        this.timeoutNanos = config.operationTimeout().toNanos();
         this.callbacks = new CallbackExecutor("ngrid-" + config.nodeId() + "-callback");
         this.listenerThreads = new ListenerThreads("ngrid-" + config.nodeId() + "-listener");
         this.listeners = new NodeListeners(listenerThreads);
         try {
-            this.engine = engine.apply(listeners::changed);
+            this.engine = new NodeEngine(config, dependencies, listeners::changed);
         } catch (RuntimeException e) { // Otherwise each failed start would leak a thread, just when threads are scarce.
             callbacks.close();
             throw e;
         }
-        this.client = new EventLoopClient(this.engine, System::nanoTime, callbacks);
-        this.backups = new Backups(config, this.engine, client, storage);
-        this.definitions = new CatalogClient(client, config.operationTimeout().toNanos());
-        this.steps = new AtomicSteps(client, config.operationTimeout().toNanos());
-        this.engine.onCallback(client::enterCallbackThread);
+        this.client = new EventLoopClient(engine, System::nanoTime, callbacks);
+        this.backups = new Backups(config, engine, client, storage);
+        this.definitions = new CatalogClient(client, timeoutNanos);
+        this.steps = new AtomicSteps(client, timeoutNanos);
+        engine.onCallback(client::enterCallbackThread);
     }
 
     /** Starts the engine and waits until its storage and port are open. */
@@ -274,20 +276,18 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         return status().voters();
     }
 
+    private GridState applied() {
+        return Objects.requireNonNullElse(engine.state(), GridState.EMPTY);
+    }
+
     @Override
     public List<QueueSettings> queues() {
-        GridState state = engine.state();
-        return state == null
-                ? List.of()
-                : state.queues().values().map(QueueState::settings).toJavaList();
+        return applied().queues().values().map(QueueState::settings).toJavaList();
     }
 
     @Override
     public List<MapSettings> maps() {
-        GridState state = engine.state();
-        return state == null
-                ? List.of()
-                : state.maps().values().map(MapState::settings).toJavaList();
+        return applied().maps().values().map(MapState::settings).toJavaList();
     }
 
     @Override
@@ -297,8 +297,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
-        return new ClusterQueue<>(
-                settings, codec, client, config.operationTimeout().toNanos(), workers::add);
+        return new ClusterQueue<>(settings, codec, client, timeoutNanos, workers::add);
     }
 
     @Override
@@ -308,13 +307,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public <K, V> DistributedMap<K, V> map(MapSettings settings, Codec<K> keys, Codec<V> values) {
-        return new ClusterMap<>(
-                settings,
-                keys,
-                values,
-                client,
-                new LocalReplica(settings.name()),
-                config.operationTimeout().toNanos());
+        return new ClusterMap<>(settings, keys, values, client, new LocalReplica(settings.name()), timeoutNanos);
     }
 
     @Override
@@ -400,10 +393,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
             if (distrust.isPresent()) {
                 throw new NotExecutedException("not executed: " + distrust.get());
             }
-            GridState state = engine.state();
-            return state != null && state.query(new Query.Get(map, key)) instanceof Answer.Value found
-                    ? found.value()
-                    : null;
+            return applied().query(new Query.Get(map, key)) instanceof Answer.Value found ? found.value() : null;
         }
 
         @Override

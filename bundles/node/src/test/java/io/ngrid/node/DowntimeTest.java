@@ -13,7 +13,6 @@ import io.ngrid.api.NodeId;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.loop.NodeDependencies;
-import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
@@ -61,7 +60,7 @@ class DowntimeTest {
                 new Random(),
                 knownLevel,
                 () -> Instant.now().plus(later));
-        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));
+        RunningNode node = new RunningNode(config, dependencies);
         node.start();
         return node;
     }

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -95,12 +96,10 @@ class FeatureLevelTest {
                 () -> storage.disk(config.dataDirectory()),
                 new ThreadLanes(config.nodeId()),
                 new Random(),
-                knownLevel);
-        RunningNode node = new RunningNode(config, storage, listener -> {
-            NodeEngine engine = new NodeEngine(config, dependencies, listener);
-            engines[number - 1] = engine;
-            return engine;
-        });
+                knownLevel,
+                InstantSource.system());
+        RunningNode node = new RunningNode(config, dependencies);
+        engines[number - 1] = node.engine;
         nodes[number - 1] = null;
         node.start();
         nodes[number - 1] = node;

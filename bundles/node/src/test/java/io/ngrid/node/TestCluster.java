@@ -5,7 +5,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.loop.NodeDependencies;
-import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.storage.StorageFactory;
@@ -70,7 +69,7 @@ final class TestCluster implements AutoCloseable {
                 () -> storage.disk(config.dataDirectory()),
                 lanes,
                 random);
-        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));
+        RunningNode node = new RunningNode(config, dependencies);
         node.start();
         return node;
     }

@@ -2,14 +2,13 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.PeerAddress;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.replication.Formation;
 import io.ngrid.spi.replication.FormationEffect;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.replication.FormationOptions;
-import io.ngrid.spi.transport.Transport;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +35,8 @@ final class FormationDriver {
     }
 
     /** Starts formation, or restarts it after a provisional cluster was dropped. */
-    void start(NodeDependencies dependencies, @Nullable LogEntry formedBy) {
+    void start(@Nullable LogEntry formedBy) {
+        NodeDependencies dependencies = node.dependencies;
         formation = dependencies
                 .replication()
                 .createFormation(
@@ -58,7 +58,7 @@ final class FormationDriver {
      * [M1].
      */
     void awaitClusterAt(String address) {
-        if (!GroupBootstrap.hasPeers(config)) {
+        if (!ConfiguredPeers.hasRemote(config)) {
             peers = List.of(PeerAddress.parse(address));
         }
     }
@@ -96,16 +96,16 @@ final class FormationDriver {
         return formation == null ? "" : formation.reason();
     }
 
-    /** The reason why the cluster formed without this node, if it did. */
-    Optional<String> exclusionReason() {
-        return formation != null && formation.isExcluded() ? Optional.of(formation.reason()) : Optional.empty();
+    /** Whether the cluster formed without this node; {@link #reason} then explains why. */
+    boolean isExcluded() {
+        return formation != null && formation.isExcluded();
     }
 
     private void perform(List<FormationEffect> effects) {
         for (FormationEffect effect : effects) {
-            Transport transport = node.transport();
-            if (effect instanceof FormationEffect.Send send && transport != null) {
-                transport.send(send.to(), send.notice());
+
+            if (effect instanceof FormationEffect.Send send) {
+                node.send(send.to(), send.notice());
             } else if (effect instanceof FormationEffect.Adopt adoption) {
                 adopt.accept(adoption.entry());
             } else if (effect instanceof FormationEffect.Excluded exclusion) {

@@ -77,9 +77,10 @@ public record GroupBootstrap(
             Configuration latest = latest(applied, configurations);
             Member self =
                     new Member(storage.identity().node(), storage.identity().storage());
-            boolean provisional = latest.allVoters().equals(List.of(self))
+            boolean isAlone = latest.allVoters().equals(List.of(self));
+            boolean provisional = isAlone
                     && replay(group.log(), state, GridState::isProvisional).isProvisional();
-            boolean drops = dropsProvisional(storage, group.log(), state, latest, config);
+            boolean drops = dropsProvisional(storage, group.log(), state, latest, isAlone, config);
             opened = !drops;
             return new GroupBootstrap(group, state, applied, configurations, provisional, drops);
         } finally {
@@ -119,13 +120,14 @@ public record GroupBootstrap(
 
     private static Configuration applied(GridState state, List<LogEntry> configurations) {
         Configuration applied = state.configuration();
-        if (applied == null && configurations.isEmpty()) {
+        if (applied != null) {
+            return applied;
+        }
+        if (configurations.isEmpty()) {
             throw new CorruptionException(
                     "log", 0, "the node belongs to a cluster, but its log has no formation entry");
         }
-        return applied != null
-                ? applied
-                : Configuration.decode(configurations.get(0).payload());
+        return Configuration.decode(configurations.get(0).payload());
     }
 
     private static Configuration latest(Configuration applied, List<LogEntry> configurations) {
@@ -136,11 +138,15 @@ public record GroupBootstrap(
     }
 
     private static boolean dropsProvisional(
-            Storage storage, ChangeLog log, GridState state, Configuration configuration, NGridConfig config) {
+            Storage storage,
+            ChangeLog log,
+            GridState state,
+            Configuration configuration,
+            boolean isAlone,
+            NGridConfig config) {
         boolean renamed = !storage.identity().node().equals(config.nodeId());
-        Member self = new Member(storage.identity().node(), storage.identity().storage());
-        boolean isAlone = configuration.allVoters().equals(List.of(self));
-        boolean givenPeers = isAlone && hasPeers(config);
+
+        boolean givenPeers = isAlone && ConfiguredPeers.hasRemote(config);
         if (!renamed && !givenPeers) {
             return false;
         }
@@ -172,11 +178,6 @@ public record GroupBootstrap(
                                 + config.dataDirectory());
     }
 
-    /** Whether {@code peers} lists any address other than this node's. */
-    static boolean hasPeers(NGridConfig config) {
-        return !ConfiguredPeers.remoteAddresses(config).isEmpty();
-    }
-
     /** Applies the log while the condition holds. In a single-node cluster the whole log is committed. */
     private static GridState replay(ChangeLog log, GridState state, Predicate<GridState> proceed) {
         GridState replayed = state;
@@ -191,10 +192,11 @@ public record GroupBootstrap(
     }
 
     private static String contents(GridState state) {
-        long elements = 0;
-        for (QueueState queue : state.queues().values()) {
-            elements += queue.size();
-        }
+        long elements = state.queues()
+                .values()
+                .toJavaStream()
+                .mapToLong(QueueState::size)
+                .sum();
         return state.queues().size() + " queues with " + elements + " elements and "
                 + state.maps().size() + " maps";
     }
@@ -208,7 +210,7 @@ public record GroupBootstrap(
                 config.heartbeat().toNanos(),
                 config.electionTimeout().toNanos(),
                 config.handback() == Handback.AUTO ? config.handbackDelay().toNanos() : ElectionOptions.NEVER,
-                hasPeers(config));
+                ConfiguredPeers.hasRemote(config));
     }
 
     public ReplicationOptions replicationOptions(Member self, NGridConfig config) {

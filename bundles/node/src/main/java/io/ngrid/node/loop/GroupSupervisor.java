@@ -8,11 +8,8 @@ import io.ngrid.api.Printable;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.group.GroupHost;
 import io.ngrid.node.loop.group.ReplicatedGroup;
-import io.ngrid.node.loop.lanes.GroupLanes;
-import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.membership.LeadershipTransferTracker;
 import io.ngrid.node.loop.membership.RefillPolicy;
-import io.ngrid.node.loop.membership.UpgradeCoordinator;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
@@ -25,7 +22,9 @@ import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.spi.transport.Transport;
 import io.ngrid.spi.transport.TransportListener;
+import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,31 +44,14 @@ final class GroupSupervisor implements GroupHost {
     final RefillPolicy refillPolicy;
 
     private final NGridConfig config;
-    private final NodeDependencies dependencies;
-    private final Lane loop;
-    private final NodeResources node;
-    private final PublishedState published;
-    private final UpgradeCoordinator upgrades;
-    private final LeadershipTransferTracker transfers;
+    private final NodeContext node;
 
-    GroupSupervisor(
-            NGridConfig config,
-            NodeDependencies dependencies,
-            Lane loop,
-            NodeResources node,
-            PublishedState published,
-            UpgradeCoordinator upgrades,
-            LeadershipTransferTracker transfers) {
-        this.config = config;
-        this.dependencies = dependencies;
-        this.loop = loop;
+    GroupSupervisor(NodeContext node) {
         this.node = node;
-        this.published = published;
-        this.upgrades = upgrades;
-        this.transfers = transfers;
-        this.formation = new FormationDriver(config, node, this::adopt);
-        this.suspension = new Suspension(config.nodeId());
-        this.refillPolicy = new RefillPolicy(node.now());
+        config = node.config;
+        formation = new FormationDriver(config, node, this::adopt);
+        suspension = new Suspension(config.nodeId());
+        refillPolicy = new RefillPolicy(node.now());
     }
 
     NodeState state() {
@@ -78,6 +60,21 @@ final class GroupSupervisor implements GroupHost {
 
     String reason() {
         return suspension.isActive() ? suspension.reason() : lifecycle.reason(config.nodeId(), formation, node.group());
+    }
+
+    NodeStatus publishStatus(long now) {
+        Transport transport = node.transport();
+        NodeStatus status = node.status.build(
+                now,
+                state(),
+                reason(),
+                node.identity.get(),
+                node.group(),
+                transport == null ? List.of() : transport.peers(),
+                node.proxy(),
+                node.published.state());
+        node.published.publish(status);
+        return status;
     }
 
     /** The leader that local calls are sent to, or null. */
@@ -89,10 +86,8 @@ final class GroupSupervisor implements GroupHost {
 
     // ---- opening the group
 
-    /** Opens the storage, the group if the node belongs to a cluster, and the transport. */
-    void start(Lane callback, TransportListener listener) {
-        long now = node.now();
-        node.openStorage(callback);
+    /** Opens the group, if the node belongs to a cluster, and then the transport. The storage must be open. */
+    void start(TransportListener listener, long now) {
         if (storage().identity().cluster() != null) {
             recover(now);
         }
@@ -108,7 +103,7 @@ final class GroupSupervisor implements GroupHost {
     private void startFormation() {
         if (lifecycle.isOpen()) {
             ReplicatedGroup group = node.group();
-            formation.start(dependencies, group == null ? null : group.formationEntry());
+            formation.start(group == null ? null : group.formationEntry());
         }
     }
 
@@ -126,7 +121,7 @@ final class GroupSupervisor implements GroupHost {
                 openGroup(bootstrap, now);
             }
         } catch (CorruptionException e) {
-            if (!lifecycle.isOpen() && !GroupBootstrap.hasPeers(config)) { // no peer to refill from [D2]
+            if (!lifecycle.isOpen() && !ConfiguredPeers.hasRemote(config)) { // no peer to refill from [D2]
                 throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
             }
             degrade(e);
@@ -146,7 +141,7 @@ final class GroupSupervisor implements GroupHost {
         Group store = storage().form(entry, configuration.cluster());
         // A node without a cluster accepts any handshake. Nodes that did not form this cluster may belong to another
         // one [M1].
-        Connections connections = node.connections();
+        Connections connections = node.connections;
         boolean unverified =
                 !configuration.isVoter(node.self()) || !configuration.voters().containsAll(connections.members());
         if (unverified) {
@@ -159,9 +154,10 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private void openGroup(GroupBootstrap bootstrap, long now) {
+        NodeDependencies dependencies = node.dependencies;
         Member self = node.self();
         Group store = bootstrap.group();
-        node.identity().recovered(bootstrap.provisional());
+        node.identity.recovered(bootstrap.provisional());
         ReplicatedGroup group;
         try {
             group = new ReplicatedGroup(
@@ -170,10 +166,11 @@ final class GroupSupervisor implements GroupHost {
                     dependencies.election().create(bootstrap.electionOptions(self, config), dependencies.random(), now),
                     dependencies.replication().create(bootstrap.replicationOptions(self, config), store.log(), now),
                     bootstrap.state(),
-                    GroupLanes.on(loop, dependencies.lanes(), e -> loop.execute(() -> handleFailure(e))),
+                    node.loop,
+                    dependencies.lanes(),
                     config,
                     this,
-                    Objects.requireNonNull(node.link()),
+                    node.link(),
                     dependencies.random()::nextLong,
                     bootstrap.timeOptions(config, dependencies.wallClock()),
                     now);
@@ -182,29 +179,30 @@ final class GroupSupervisor implements GroupHost {
             throw e;
         }
         node.setGroup(group);
-        published.groupOpened(bootstrap.state());
+        node.published.groupOpened(bootstrap.state());
         // Before anything is applied, the level is that of the formation entry.
         advance(bootstrap.state(), bootstrap.applied().level());
         group.start();
-        node.connections().members().forEach(member -> group.connected(member, now));
+        node.connections.members().forEach(member -> group.connected(member, now));
     }
 
     private void advance(GridState state, int level) {
-        if (published.advance(state, level)) {
-            node.identity().applied(state);
+        if (node.published.advance(state, level)) {
+            node.identity.applied(state);
         }
     }
 
     /** The log must not reach a node that does not support its level. The repeated handshake refuses that node [U1]. */
     void disconnectOlderPeers() {
-        if (upgrades.hasPeerBelow(node.identity().get().level(), node.connections())) {
+        if (node.upgrades.hasPeerBelow(node.identity.get().level())) {
             node.reconnect();
         }
     }
 
     // ---- failures
 
-    void handleFailure(Throwable failure) {
+    @Override
+    public void handleFailure(Throwable failure) {
         if (failure instanceof UnfinishedException shortage && lifecycle.isOpen()) {
             suspend(shortage, this::reopen);
         } else {
@@ -239,8 +237,8 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private void degrade(Throwable failure) {
-        if (!lifecycle.isDegraded()) {
-            refillPolicy.failed(failure);
+        if (failure instanceof CorruptionException && !lifecycle.isDegraded()) {
+            refillPolicy.request();
         }
         degrade(NodeLifecycle.reason(failure, config), failure);
     }
@@ -270,7 +268,7 @@ final class GroupSupervisor implements GroupHost {
     void removed(String reason) {
         if (lifecycle.removed(reason)) {
             LOG.warn("state=removed node={}", config.nodeId());
-            published.distrust(reason);
+            node.published.distrust(reason);
         }
     }
 
@@ -301,13 +299,13 @@ final class GroupSupervisor implements GroupHost {
         }
         storage().dropCluster();
         forgetCluster();
-        formation.start(dependencies, null);
+        formation.start(null);
         node.reconnect();
     }
 
     private void forgetCluster() {
-        node.identity().opened(storage().identity());
-        published.reset();
+        node.identity.opened(storage().identity());
+        node.published.reset();
     }
 
     // ---- callbacks from the group
@@ -324,7 +322,7 @@ final class GroupSupervisor implements GroupHost {
 
     @Override
     public void mapsChanged(GridState state, List<MapChange> changes) {
-        published.watch().applied(state, changes);
+        node.published.watch.applied(state, changes);
     }
 
     /** Older versions must refuse the directory before anything of a newer level is on disk [U1]. */
@@ -335,7 +333,7 @@ final class GroupSupervisor implements GroupHost {
 
     @Override
     public void configured(Configuration configuration) {
-        node.identity().configured(configuration, node.self());
+        node.identity.configured(configuration, node.self());
         if (node.storage() != null) {
             storage().raise(configuration.level()); // the level may have come with a snapshot
         }
@@ -366,13 +364,13 @@ final class GroupSupervisor implements GroupHost {
 
     @Override
     public void transferFailed(String reason) {
-        transfers.failed(reason);
+        node.transfers.failed(reason);
     }
 
     @Override
     public void diverged(String reason) {
         if (lifecycle.isOpen()) {
-            published.distrust(reason);
+            node.published.distrust(reason);
             degrade(reason, null);
         }
     }
@@ -380,7 +378,7 @@ final class GroupSupervisor implements GroupHost {
     @Override
     public void divided(String reason) {
         LOG.error("state=divided node={} reason={}", config.nodeId(), reason);
-        published.distrust(reason);
+        node.published.distrust(reason);
     }
 
     @Override
@@ -388,8 +386,8 @@ final class GroupSupervisor implements GroupHost {
         LOG.info(
                 "state=agreed node={} was={}",
                 config.nodeId(),
-                published.distrustReason().orElse(""));
-        published.trust();
+                node.published.distrustReason().orElse(""));
+        node.published.trust();
     }
 
     @Override

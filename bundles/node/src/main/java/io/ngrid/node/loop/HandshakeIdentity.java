@@ -6,6 +6,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.transport.LocalIdentity;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,15 +77,7 @@ final class HandshakeIdentity {
         }
     }
 
-    boolean isKnown() {
-        return latest != null;
-    }
-
     LocalIdentity get() {
-        LocalIdentity current = latest;
-        if (current == null) {
-            throw new IllegalStateException("the storage of this node is not open yet");
-        }
-        return current;
+        return Objects.requireNonNull(latest, "the storage of this node is not open yet");
     }
 }

@@ -1,29 +1,211 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.membership.LeadershipTransferTracker;
+import io.ngrid.node.loop.membership.MembershipController;
+import io.ngrid.node.loop.membership.UpgradeCoordinator;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.node.loop.status.MembershipWarning;
+import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.Message;
+import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Storage;
+import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.spi.transport.TransportListener;
+import io.ngrid.spi.transport.TransportOptions;
+import java.io.IOException;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The view that a node's components have of the node. Event loop only. */
-interface NodeContext {
-    /** This node, with its current storage ID. */
-    Member self();
+/**
+ * The parts of a node that outlive its group, and its open resources: storage, transport and the current group. Event
+ * loop only, except {@link #transport} and {@link #published}.
+ */
+final class NodeContext implements ProxyLink.Host {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeContext.class);
 
-    /** The transport, or null if it is not open. */
+    final NGridConfig config;
+    final NodeDependencies dependencies;
+    final Lane loop;
+    final Connections connections = new Connections();
+    final PeerTracker peers = new PeerTracker();
+    final ConfiguredPeers configuredPeers;
+    final HandshakeIdentity identity;
+    final PublishedState published;
+    final StatusBuilder status;
+    final LeadershipTransferTracker transfers;
+    final UpgradeCoordinator upgrades;
+    final MembershipController membership;
+
+    private @Nullable Storage storage;
+    private volatile @Nullable Transport transport;
+    private @Nullable ReplicatedGroup group;
+    private @Nullable ProxyLink link;
+
+    NodeContext(NGridConfig config, NodeDependencies dependencies, Lane loop, Runnable notifyListeners) {
+        this.config = config;
+        this.dependencies = dependencies;
+        this.loop = loop;
+        configuredPeers = new ConfiguredPeers(config);
+        identity = new HandshakeIdentity(dependencies.knownLevel());
+        published = new PublishedState(config.nodeId(), notifyListeners);
+        status = new StatusBuilder(config, peers, new MembershipWarning(config, configuredPeers, connections), now());
+        transfers = new LeadershipTransferTracker(config);
+        upgrades = new UpgradeCoordinator(
+                config.nodeId(),
+                dependencies.knownLevel(),
+                config.upgradeSettle().toNanos(),
+                connections,
+                now());
+        membership = new MembershipController(config, configuredPeers, connections, now());
+    }
+
+    /** Opens the storage, and creates the client proxy, whose session depends on the storage's start counter. */
+    void openStorage(Lane callback) {
+        StorageOptions options =
+                StorageOptions.of(config.nodeId(), config.durability()).withKnownLevel(dependencies.knownLevel());
+        try {
+            storage = dependencies.storage().open(dependencies.disk().open(), options, dependencies.random());
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    "data.directory = " + config.dataDirectory() + " cannot be used: " + e.getMessage(), e);
+        } catch (CorruptionException e) { // without its identity file, the node cannot even run degraded
+            throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
+        }
+        identity.opened(storage.identity());
+        link = new ProxyLink(this, connections, callback, storage.identity().start());
+    }
+
+    void openTransport(TransportListener listener) {
+        TransportOptions options = new TransportOptions(
+                config.cluster(),
+                config.nodeId(),
+                config.host(),
+                config.port(),
+                config.peers(),
+                identity::get,
+                config.electionTimeout().toNanos(),
+                TransportOptions.DEFAULT_MAX_FRAME_BYTES,
+                TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES,
+                config.tls(),
+                config.insecure());
+        Transport created = dependencies.transport().create(options, listener);
+        transport = created;
+        try {
+            if (loop.canServe()) {
+                loop.serve(created.startOnCurrentThread());
+            } else {
+                created.start();
+            }
+        } catch (IOException e) {
+            throw new ConfigurationException(String.valueOf(e.getMessage()), e);
+        }
+        status.listening(created.port(), created::failedHandshakes);
+    }
+
+    @Override
+    public boolean send(NodeId to, Message message) {
+        return transport != null && transport.send(to, message);
+    }
+
+    void disconnect(Member peer) {
+        if (transport != null) {
+            transport.disconnect(peer);
+        }
+    }
+
+    /** Closes all connections, so that every handshake is repeated. */
+    void reconnect() {
+        if (transport != null) {
+            status.reconnecting(now());
+            transport.reconnect();
+        }
+    }
+
+    void close() {
+        Transport openTransport = transport;
+        ReplicatedGroup openGroup = group;
+        Storage openStorage = storage;
+        transport = null;
+        group = null;
+        storage = null;
+        if (openTransport != null) {
+            close("transport", openTransport::close);
+            if (loop.canServe()) {
+                loop.serve(null);
+            }
+        }
+        if (openGroup != null) {
+            close("group", openGroup::close);
+        }
+        if (openStorage != null) {
+            close("storage", openStorage::close);
+        }
+    }
+
+    /** A failure is only logged, so that the remaining resources are closed and the caller does not hang. */
+    private void close(String name, Runnable close) {
+        try {
+            close.run();
+        } catch (RuntimeException | LinkageError e) {
+            LOG.error("node={} could not close its {}", config.nodeId(), name, e);
+        }
+    }
+
+    void setGroup(@Nullable ReplicatedGroup next) {
+        group = next;
+    }
+
+    /** The storage, or null if it is not open. */
     @Nullable
-    Transport transport();
+    Storage storage() {
+        return storage;
+    }
 
-    /** The replicated group, or null if none is open. */
+    /** Available once the storage has been opened. It outlives {@link #close}, so that late calls fail cleanly. */
+    ProxyLink link() {
+        return Objects.requireNonNull(link);
+    }
+
+    /** The proxy for local calls. */
+    ClientProxy proxy() {
+        return link().proxy();
+    }
+
+    @Override
+    public Member self() {
+        return new Member(config.nodeId(), identity.get().storage());
+    }
+
     @Nullable
-    ReplicatedGroup group();
+    Transport transport() {
+        return transport;
+    }
 
-    Connections connections();
+    @Override
+    public @Nullable ReplicatedGroup group() {
+        return group;
+    }
 
-    UUID newUuid();
+    @Override
+    public UUID newUuid() {
+        return new UUID(dependencies.random().nextLong(), dependencies.random().nextLong());
+    }
 
-    /** Monotonic time in nanoseconds. */
-    long now();
+    @Override
+    public long now() {
+        return dependencies.lanes().nanoTime();
+    }
 }

@@ -34,18 +34,6 @@ public record NodeDependencies(
         RandomGenerator random,
         int knownLevel,
         InstantSource wallClock) {
-    /** Uses the system's wall clock. */
-    public NodeDependencies(
-            TransportFactory transport,
-            ElectionFactory election,
-            ReplicationFactory replication,
-            StorageFactory storage,
-            DiskSource disk,
-            Lanes lanes,
-            RandomGenerator random,
-            int knownLevel) {
-        this(transport, election, replication, storage, disk, lanes, random, knownLevel, InstantSource.system());
-    }
 
     /** Uses the system's wall clock, and supports all feature levels of this version. */
     public NodeDependencies(
@@ -56,7 +44,16 @@ public record NodeDependencies(
             DiskSource disk,
             Lanes lanes,
             RandomGenerator random) {
-        this(transport, election, replication, storage, disk, lanes, random, FeatureLevel.LATEST);
+        this(
+                transport,
+                election,
+                replication,
+                storage,
+                disk,
+                lanes,
+                random,
+                FeatureLevel.LATEST,
+                InstantSource.system());
     }
 
     /** Opens the node's disk. */

@@ -1,7 +1,6 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.api.NGridConfig;
-import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.session.ClientProxy;
@@ -10,14 +9,6 @@ import io.ngrid.node.client.session.PendingCall;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
-import io.ngrid.node.loop.membership.LeadershipTransferTracker;
-import io.ngrid.node.loop.membership.MembershipController;
-import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
-import io.ngrid.node.loop.membership.UpgradeCoordinator;
-import io.ngrid.node.loop.peer.ConfiguredPeers;
-import io.ngrid.node.loop.peer.Connections;
-import io.ngrid.node.loop.peer.PeerTracker;
-import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.storage.UnfinishedException;
@@ -25,8 +16,6 @@ import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
 import io.ngrid.spi.view.NodeStatus;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -40,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Runs a node on its event loop: creates its components, starts and closes it, and drives each turn. The public methods
  * may be called from any thread; all other state is confined to the event loop.
  *
- * <p>{@link NodeResources} holds storage and transport, {@link GroupSupervisor} manages the replicated group, and
+ * <p>{@link NodeContext} holds the shared parts, {@link GroupSupervisor} manages the replicated group, and
  * {@link PeerDispatcher} handles network events.
  */
 public final class NodeEngine implements EventLoopClient.Inbox {
@@ -50,29 +39,17 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** Maximum time that {@link #close} waits for leadership transfer and pending writes. */
     private static final long CLOSE_TIMEOUT_NANOS = 2_000_000_000L;
 
-    /** Notified on the callback lane. */
-    public interface Listener {
-        /** The state, leader, epoch, or the set of queues and maps changed. */
-        void changed();
-    }
-
-    private final NGridConfig config;
     private final Lane callback;
     private final Lane loop;
-    private final PublishedState published;
-    private final StatusBuilder statusBuilder;
-    private final NodeResources node;
-    private final LeadershipTransferTracker transfers;
-    private final UpgradeCoordinator upgrades;
-    private final MembershipController membership;
+    private final NodeContext node;
     private final RemovedPeers removedPeers;
     private final GroupSupervisor supervisor;
-    private final PeerDispatcher dispatcher;
+
     private final NodeOperations operations;
     private final CountDownLatch drained = new CountDownLatch(1);
 
-    /** The event loop starts ticking while the constructor is still creating the components that need it. */
-    private volatile boolean constructed;
+    /** Nothing runs in a tick before this is set. The first tick may even precede the end of the constructor. */
+    private boolean storageOpened;
 
     private boolean retired;
 
@@ -80,13 +57,10 @@ public final class NodeEngine implements EventLoopClient.Inbox {
      * Creates a node, which {@link #start} opens.
      *
      * @param dependencies factories for storage, transport and threads
+     * @param listener run on the callback lane when the state, leader, epoch, or the set of queues and maps changed
      */
-    public NodeEngine(NGridConfig config, NodeDependencies dependencies, Listener listener) {
-        this.config = config;
-        NodeId self = config.nodeId();
+    public NodeEngine(NGridConfig config, NodeDependencies dependencies, Runnable listener) {
         Lanes lanes = dependencies.lanes();
-        long timeoutNanos = config.electionTimeout().toNanos();
-        long now = lanes.nanoTime();
         callback = lanes.start(
                 "completion",
                 at -> Long.MAX_VALUE,
@@ -97,32 +71,10 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             callback.stop();
             throw e;
         }
-        Connections connections = new Connections();
-        ConfiguredPeers configuredPeers = new ConfiguredPeers(config);
-        PeerTracker peers = new PeerTracker();
-        published = new PublishedState(self, () -> callback.execute(listener::changed));
-        statusBuilder =
-                new StatusBuilder(config, peers, new MembershipWarning(config, configuredPeers, connections), now);
-        node = new NodeResources(config, dependencies, loop, connections, statusBuilder);
-        transfers = new LeadershipTransferTracker(self, timeoutNanos);
-        upgrades = new UpgradeCoordinator(
-                self, dependencies.knownLevel(), config.upgradeSettle().toNanos(), now);
-        membership = new MembershipController(config, configuredPeers, now);
-        removedPeers = new RemovedPeers(node, timeoutNanos);
-        supervisor = new GroupSupervisor(config, dependencies, loop, node, published, upgrades, transfers);
-        dispatcher = new PeerDispatcher(self, loop, node, supervisor, peers, configuredPeers, upgrades, membership);
-        operations = new NodeOperations(
-                self,
-                node,
-                supervisor,
-                this::freshStatus,
-                loop,
-                transfers,
-                upgrades,
-                membership,
-                new QuorumLossAnalyzer(peers, timeoutNanos, now),
-                lanes);
-        constructed = true;
+        node = new NodeContext(config, dependencies, loop, () -> callback.execute(listener));
+        removedPeers = new RemovedPeers(node, config.electionTimeout().toNanos());
+        supervisor = new GroupSupervisor(node);
+        operations = new NodeOperations(node, supervisor);
     }
 
     // ---- start and close
@@ -136,15 +88,20 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         loop.execute(() -> {
             RuntimeException failure = null;
             try {
-                supervisor.start(callback, dispatcher);
+                long now = node.now();
+                node.openStorage(callback);
+                storageOpened = true;
+                supervisor.start(new PeerDispatcher(node, supervisor), now);
             } catch (Throwable e) { // Errors such as NoClassDefFoundError too, or the caller would wait forever
                 failure = e instanceof RuntimeException unchecked
                         ? unchecked
-                        : new IllegalStateException("node " + config.nodeId() + " could not start: " + e, e);
+                        : new IllegalStateException("node " + node.config.nodeId() + " could not start: " + e, e);
                 release();
                 supervisor.lifecycle.close("could not start: " + e.getMessage());
             }
-            publishStatus(node.now());
+            if (storageOpened) {
+                supervisor.publishStatus(node.now());
+            }
             done.accept(failure);
         });
     }
@@ -169,7 +126,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             interrupted |= Thread.interrupted();
         }
         loop.stop();
-        published.watch().close();
+        node.published.watch.close();
         callback.stop();
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -179,13 +136,15 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     private void closeOnLoop(CompletableFuture<@Nullable Void> released) {
         try {
             supervisor.lifecycle.close("closed");
-            if (node.link() != null) {
+            if (storageOpened) {
                 node.proxy().close(node.now());
             }
         } finally {
             try {
                 release();
-                publishStatus(node.now());
+                if (storageOpened) {
+                    supervisor.publishStatus(node.now());
+                }
             } finally {
                 released.complete(null);
             }
@@ -199,7 +158,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
      * @return false if the node is already closed
      */
     public boolean retire() {
-        return loop.execute(() -> transfers.beginShutdown(node.group(), node.now()));
+        return loop.execute(() -> {
+            node.transfers.beginShutdown(node.group(), node.now());
+            if (!storageOpened) {
+                drained.countDown();
+            }
+        });
     }
 
     private void release() {
@@ -216,40 +180,36 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     // ---- one turn of the event loop
 
     private long tick(long now) {
-        if (!constructed) {
+        if (!storageOpened) {
             return Long.MAX_VALUE;
         }
         try {
             long next = turn(now);
-            transfers.tick(node.group(), now);
-            if (!retired && transfers.isReadyToClose(node.group())) {
+            node.transfers.tick(node.group(), now);
+            if (!retired && node.transfers.isReadyToClose(node.group())) {
                 retired = true;
-                if (node.link() != null) {
-                    node.proxy().retire(now);
-                }
+                node.proxy().retire(now);
                 next = turn(now);
             }
-            if (retired && (node.link() == null || node.proxy().pendingCount() == 0)) {
+            if (retired && node.proxy().pendingCount() == 0) {
                 drained.countDown();
             }
             return Math.min(next, supervisor.suspension.tick(loop, now));
         } finally {
-            if (node.link() != null) {
-                node.link().completeCalls();
-            }
+            node.link().completeCalls();
         }
     }
 
     private long turn(long now) {
-        ProxyLink link = node.link();
-        if (node.storage() == null || link == null) {
+        if (node.storage() == null) {
             return Long.MAX_VALUE;
         }
+        ProxyLink link = node.link();
         ClientProxy proxy = link.proxy();
-        LocalIdentity identity = node.identity().get();
+        LocalIdentity identity = node.identity.get();
         ReplicatedGroup group = node.group();
         if (identity.removed().contains(node.self()) && (group == null || group.leadership() == null)) {
-            supervisor.removed(Refusal.removed(config.nodeId().value()));
+            supervisor.removed(Refusal.removed(node.config.nodeId().value()));
         }
         supervisor.formation.admits(identity.provisional() || group == null ? 0 : identity.level());
         long next = supervisor.formation.tick(now);
@@ -259,8 +219,8 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         try {
             if (group != null) {
                 next = Math.min(next, group.tick(now));
-                upgrades.tick(group, node.connections(), now);
-                membership.tick(group, node.connections(), now);
+                node.upgrades.tick(group, now);
+                node.membership.tick(group, now);
             }
         } finally { // calls must time out even if the group fails
             if (proxy.nextTickNanos() - now <= 0) {
@@ -282,33 +242,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         if (link.hasLocalWork()) {
             next = now;
         }
-        GridState applied = published.state();
+        GridState applied = node.published.state();
         next = Math.min(next, operations.tick(applied == null ? 0 : applied.appliedIndex(), now));
-        if (statusBuilder.isDue(now, supervisor.state(), group, applied, proxy.pendingCount())) {
-            publishStatus(now);
+        if (node.status.isDue(now, supervisor.state(), group, applied, proxy.pendingCount())) {
+            supervisor.publishStatus(now);
         }
-        return Math.min(next, statusBuilder.deadlineNanos());
-    }
-
-    private void publishStatus(long now) {
-        if (!node.identity().isKnown()) {
-            return; // the storage could not be opened
-        }
-        Transport transport = node.transport();
-        published.publish(statusBuilder.build(
-                now,
-                supervisor.state(),
-                supervisor.reason(),
-                node.identity().get(),
-                node.group(),
-                transport == null ? List.of() : transport.peers(),
-                node.link() == null ? null : node.proxy(),
-                published.state()));
-    }
-
-    private NodeStatus freshStatus() {
-        publishStatus(node.now());
-        return Objects.requireNonNull(published.status());
+        return Math.min(next, node.status.deadlineNanos());
     }
 
     // ---- any thread
@@ -325,22 +264,22 @@ public final class NodeEngine implements EventLoopClient.Inbox {
 
     @Override
     public String olderNodes() {
-        return upgrades.olderNodes();
+        return node.upgrades.olderNodes();
     }
 
     @Override
     public @Nullable GridState state() {
-        return published.state();
+        return node.published.state();
     }
 
     @Override
     public int level() {
-        return published.level();
+        return node.published.level();
     }
 
     /** The source of the map changes that this node applies. */
     public MapWatch watch() {
-        return published.watch();
+        return node.published.watch;
     }
 
     /** Runs a task on the callback lane. */
@@ -350,7 +289,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
 
     /** The reason why the locally applied state must not be read, if any [R6]. */
     public Optional<String> distrustReason() {
-        return published.distrustReason();
+        return node.published.distrustReason();
     }
 
     /** The reason why the TLS files on disk are not in use; empty if they are. */
@@ -361,7 +300,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
 
     /** The most recently published status, or null before the first. */
     public @Nullable NodeStatus status() {
-        return published.status();
+        return node.published.status();
     }
 
     public NodeOperations operations() {

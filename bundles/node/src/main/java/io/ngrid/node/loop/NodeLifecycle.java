@@ -5,6 +5,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.spi.replication.LostEntriesException;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.StorageException;
@@ -111,7 +112,7 @@ final class NodeLifecycle {
             return NodeState.REFUSED;
         }
         if (group == null) {
-            return refusedByCluster || formation.exclusionReason().isPresent() ? NodeState.REFUSED : NodeState.FORMING;
+            return refusedByCluster || formation.isExcluded() ? NodeState.REFUSED : NodeState.FORMING;
         }
         if (group.agreement().division().isPresent()) {
             return NodeState.DEGRADED;
@@ -127,7 +128,7 @@ final class NodeLifecycle {
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
             return failure.getMessage() + ". Keep a copy of " + config.dataDirectory() + ". "
-                    + (GroupBootstrap.hasPeers(config)
+                    + (ConfiguredPeers.hasRemote(config)
                             ? StorageReport.WAY_OUT_OF_SEVERAL
                             : StorageReport.WAY_OUT_OF_ONE);
         }
@@ -148,7 +149,7 @@ final class NodeLifecycle {
     String reason(NodeId self, FormationDriver formation, @Nullable ReplicatedGroup group) {
         return switch (state(self, formation, group)) {
             case FORMING -> refusal.isEmpty() ? formation.reason() : formation.reason() + "; " + refusal;
-            case REFUSED -> removed ? refusal : formation.exclusionReason().orElse(refusal);
+            case REFUSED -> !removed && formation.isExcluded() ? formation.reason() : refusal;
             case ELECTING -> {
                 String missing = group == null ? "" : group.electionView().reason();
                 yield refusal.isEmpty() || missing.isEmpty() ? missing + refusal : missing + "; " + refusal;

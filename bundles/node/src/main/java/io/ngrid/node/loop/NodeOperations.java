@@ -3,12 +3,7 @@ package io.ngrid.node.loop;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.group.ReplicatedGroup;
-import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.lanes.Lanes;
-import io.ngrid.node.loop.membership.LeadershipTransferTracker;
-import io.ngrid.node.loop.membership.MembershipController;
 import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
-import io.ngrid.node.loop.membership.UpgradeCoordinator;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Group;
@@ -21,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class NodeOperations {
     /** A status request that waits until an index is applied or its deadline passes. */
     private record StatusRequest(long index, long deadlineNanos, CompletableFuture<NodeStatus> result) {}
-
-    /** An operation that only the leader can start. It completes the future when it has finished. */
-    private interface LeaderOperation {
-        void start(ReplicatedGroup group, CompletableFuture<String> result);
-    }
 
     /** Records that this node must be force-recovered at its next start [M7]. */
     public interface RecoveryMarker {
@@ -49,50 +38,36 @@ public final class NodeOperations {
     }
 
     private final NodeId self;
-    private final NodeResources node;
+    private final NodeContext node;
     private final GroupSupervisor supervisor;
-    private final Supplier<NodeStatus> freshStatus;
-    private final Lane loop;
-    private final LeadershipTransferTracker transfers;
-    private final UpgradeCoordinator upgrades;
-    private final MembershipController membership;
+
     private final QuorumLossAnalyzer quorumLoss;
     private final BackgroundFileTask verifyTask;
     private final BackgroundFileTask backupTask;
     private final List<StatusRequest> statusRequests = new ArrayList<>();
 
-    NodeOperations(
-            NodeId self,
-            NodeResources node,
-            GroupSupervisor supervisor,
-            Supplier<NodeStatus> freshStatus,
-            Lane loop,
-            LeadershipTransferTracker transfers,
-            UpgradeCoordinator upgrades,
-            MembershipController membership,
-            QuorumLossAnalyzer quorumLoss,
-            Lanes lanes) {
-        this.self = self;
+    NodeOperations(NodeContext node, GroupSupervisor supervisor) {
         this.node = node;
         this.supervisor = supervisor;
-        this.freshStatus = freshStatus;
-        this.loop = loop;
-        this.transfers = transfers;
-        this.upgrades = upgrades;
-        this.membership = membership;
-        this.quorumLoss = quorumLoss;
-        this.verifyTask = new BackgroundFileTask(lanes, loop);
-        this.backupTask = new BackgroundFileTask(lanes, loop, "backup", "a backup is being written");
+        self = node.config.nodeId();
+        quorumLoss = new QuorumLossAnalyzer(
+                node.peers, node.connections, node.config.electionTimeout().toNanos(), node.now());
+        verifyTask = new BackgroundFileTask(node.dependencies.lanes(), node.loop);
+        backupTask =
+                new BackgroundFileTask(node.dependencies.lanes(), node.loop, "backup", "a backup is being written");
+    }
+
+    private NodeClosedException closed() {
+        return new NodeClosedException("node " + self + " is closed");
     }
 
     /** Fails all pending operations because the node is closing. Event loop only. */
     void close() {
         verifyTask.close();
         backupTask.close();
-        NodeClosedException closed = new NodeClosedException("node " + self + " is closed");
-        transfers.failPending(closed);
-        membership.failPending(closed);
-        statusRequests.forEach(request -> request.result.completeExceptionally(closed));
+        node.transfers.failPending(closed());
+        node.membership.failPending(closed());
+        statusRequests.forEach(request -> request.result.completeExceptionally(closed()));
         statusRequests.clear();
     }
 
@@ -109,7 +84,7 @@ public final class NodeOperations {
                 .filter(request -> request.index <= appliedIndex || request.deadlineNanos - now <= 0)
                 .toList();
         statusRequests.removeAll(due);
-        due.forEach(request -> request.result.complete(freshStatus.get()));
+        due.forEach(request -> request.result.complete(supervisor.publishStatus(node.now())));
         return statusRequests.stream()
                 .mapToLong(StatusRequest::deadlineNanos)
                 .min()
@@ -119,7 +94,7 @@ public final class NodeOperations {
     /** Runs an operation on the event loop. An {@link IllegalStateException} that it throws fails the future. */
     private <T> CompletableFuture<T> submit(Consumer<CompletableFuture<T>> operation) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        boolean open = loop.execute(() -> {
+        boolean open = node.loop.execute(() -> {
             try {
                 operation.accept(result);
             } catch (IllegalStateException e) {
@@ -127,23 +102,20 @@ public final class NodeOperations {
             }
         });
         if (!open) {
-            result.completeExceptionally(new NodeClosedException("node " + self + " is closed"));
+            result.completeExceptionally(closed());
         }
         return result;
     }
 
-    private CompletableFuture<String> onLeader(LeaderOperation operation) {
-        return submit(result -> {
-            ReplicatedGroup group = supervisor.lifecycle.isDegraded() ? null : node.group();
-            NodeId leader = group == null ? null : group.leader();
-            if (group == null || leader == null) {
-                throw new IllegalStateException("the cluster has no leader now: " + supervisor.reason());
-            }
-            if (!leader.equals(self)) {
-                throw new IllegalStateException(leader + " is the leader: run the command there");
-            }
-            operation.start(group, result);
-        });
+    private ReplicatedGroup requireLeader() {
+        ReplicatedGroup group = supervisor.lifecycle.isDegraded() ? null : node.group();
+        if (group == null || group.leader() == null) {
+            throw new IllegalStateException("the cluster has no leader now: " + supervisor.reason());
+        }
+        if (!self.equals(group.leader())) {
+            throw new IllegalStateException(group.leader() + " is the leader: run the command there");
+        }
+        return group;
     }
 
     private ReplicatedGroup requireGroup() {
@@ -163,7 +135,7 @@ public final class NodeOperations {
     public CompletableFuture<NodeStatus> status(long index, long timeoutNanos) {
         return submit(result -> {
             if (node.storage() == null) {
-                throw new NodeClosedException("node " + self + " is closed");
+                throw closed();
             }
             statusRequests.add(new StatusRequest(index, node.now() + timeoutNanos, result));
         });
@@ -218,7 +190,7 @@ public final class NodeOperations {
      * @return the new leader
      */
     public CompletableFuture<Transferred> transferLeadership(@Nullable NodeId to) {
-        return submit(result -> transfers.transfer(to, node.group(), node.now(), result));
+        return submit(result -> node.transfers.transfer(to, node.group(), node.now(), result));
     }
 
     /**
@@ -228,7 +200,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> upgrade(boolean withoutAbsent) {
-        return onLeader((group, result) -> result.complete(upgrades.raise(group, node.connections(), withoutAbsent)));
+        return submit(result -> result.complete(node.upgrades.raise(requireLeader(), withoutAbsent)));
     }
 
     /**
@@ -237,7 +209,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> promote(NodeId learner) {
-        return onLeader((group, result) -> membership.promote(learner, group, node.connections(), node.now(), result));
+        return submit(result -> node.membership.promote(learner, requireLeader(), node.now(), result));
     }
 
     /**
@@ -246,7 +218,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> remove(NodeId member) {
-        return onLeader((group, result) -> membership.remove(member, group, node.connections(), node.now(), result));
+        return submit(result -> node.membership.remove(member, requireLeader(), node.now(), result));
     }
 
     /**
@@ -256,8 +228,7 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> replicationQuorum(int value) {
-        return onLeader((group, result) ->
-                membership.setReplicationQuorum(value, group, node.connections(), node.now(), result));
+        return submit(result -> node.membership.setReplicationQuorum(value, requireLeader(), node.now(), result));
     }
 
     /**
@@ -274,9 +245,15 @@ public final class NodeOperations {
                 throw new IllegalStateException("node " + self + " has no log that it can read: it is "
                         + supervisor.state() + ". " + supervisor.reason());
             }
+            boolean healthy = !supervisor.lifecycle.isDegraded();
             QuorumLossAnalyzer.Analysis analysis = quorumLoss.analyze(
-                    QuorumLossAnalyzer.LocalNode.of(node.self(), group, !supervisor.lifecycle.isDegraded()),
-                    node.connections(),
+                    new QuorumLossAnalyzer.LocalNode(
+                            node.self(),
+                            group.configuration(),
+                            group.log().last(),
+                            group.epoch(),
+                            healthy ? group.leader() : null,
+                            healthy),
                     node.now());
             if (marker == null) {
                 result.complete(analysis.report());

@@ -1,15 +1,7 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.api.NodeId;
 import io.ngrid.api.PeerAddress;
-import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.membership.MembershipController;
-import io.ngrid.node.loop.membership.UpgradeCoordinator;
-import io.ngrid.node.loop.peer.ConfiguredPeers;
-import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.rpc.ClientCodec;
-import io.ngrid.node.rpc.Request;
-import io.ngrid.node.rpc.Response;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
@@ -23,9 +15,7 @@ import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
-import io.ngrid.spi.transport.Transport;
 import io.ngrid.spi.transport.TransportListener;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,73 +23,54 @@ import org.slf4j.LoggerFactory;
 final class PeerDispatcher implements TransportListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDispatcher.class);
 
-    private final Lane loop;
-    private final NodeResources node;
+    private final NodeContext node;
     private final GroupSupervisor supervisor;
-    private final PeerTracker peers;
-    private final ConfiguredPeers configuredPeers;
-    private final UpgradeCoordinator upgrades;
-    private final MembershipController membership;
     private final PeerPayloadDecoder decoder;
 
-    PeerDispatcher(
-            NodeId self,
-            Lane loop,
-            NodeResources node,
-            GroupSupervisor supervisor,
-            PeerTracker peers,
-            ConfiguredPeers configuredPeers,
-            UpgradeCoordinator upgrades,
-            MembershipController membership) {
-        this.loop = loop;
+    PeerDispatcher(NodeContext node, GroupSupervisor supervisor) {
         this.node = node;
         this.supervisor = supervisor;
-        this.peers = peers;
-        this.configuredPeers = configuredPeers;
-        this.upgrades = upgrades;
-        this.membership = membership;
-        this.decoder = new PeerPayloadDecoder(self);
+        this.decoder = new PeerPayloadDecoder(node.config.nodeId());
     }
 
     @Override
     public void connected(Peer peer) {
-        loop.execute(() -> onConnected(peer));
+        node.loop.execute(() -> onConnected(peer));
     }
 
     @Override
     public void disconnected(Member peer) {
-        loop.execute(() -> onDisconnected(peer));
+        node.loop.execute(() -> onDisconnected(peer));
     }
 
     @Override
     public void received(Member from, Message message) {
-        loop.execute(() -> onMessage(from, message, node.now()));
+        node.loop.execute(() -> onMessage(from, message, node.now()));
     }
 
     @Override
     public void resolved(PeerAddress address, Member member) {
-        loop.execute(() -> {
-            configuredPeers.resolved(address, member);
+        node.loop.execute(() -> {
+            node.configuredPeers.resolved(address, member);
             supervisor.formation.handle(new FormationEvent.Resolved(address, member));
         });
     }
 
     @Override
     public void refused(Refusal refusal) {
-        loop.execute(() -> onRefused(refusal));
+        node.loop.execute(() -> onRefused(refusal));
     }
 
     private void onConnected(Peer peer) {
-        ClusterId cluster = node.identity().get().cluster();
-        Transport transport = node.transport();
-        if (transport != null && cluster != null && peer.cluster() != null && !cluster.equals(peer.cluster())) {
-            transport.disconnect(peer.member()); // this node joined its cluster during the handshake
+        ClusterId cluster = node.identity.get().cluster();
+        if (cluster != null && peer.cluster() != null && !cluster.equals(peer.cluster())) {
+            node.disconnect(peer.member()); // this node joined its cluster during the handshake
             return;
         }
-        node.connections().connected(peer.member());
-        peers.connected(peer.member());
-        upgrades.connected(peer, node.now());
-        membership.onConnectionChange(peer.member(), node.now());
+        node.connections.connected(peer.member());
+        node.peers.connected(peer.member());
+        node.upgrades.connected(peer, node.now());
+        node.membership.onConnectionChange(peer.member(), node.now());
         supervisor.lifecycle.connected();
         supervisor.formation.handle(new FormationEvent.Connected(peer));
         if (node.group() != null) {
@@ -109,12 +80,10 @@ final class PeerDispatcher implements TransportListener {
     }
 
     private void onDisconnected(Member peer) {
-        node.connections().disconnected(peer);
-        peers.disconnected(peer);
-        membership.onConnectionChange(peer, node.now());
-        if (node.link() != null) {
-            node.link().disconnected(peer);
-        }
+        node.connections.disconnected(peer);
+        node.peers.disconnected(peer);
+        node.membership.onConnectionChange(peer, node.now());
+        node.link().disconnected(peer);
         supervisor.formation.handle(new FormationEvent.Disconnected(peer));
         if (node.group() != null) {
             node.group().disconnected(peer, node.now());
@@ -123,12 +92,12 @@ final class PeerDispatcher implements TransportListener {
 
     private void onMessage(Member from, Message message, long now) {
         boolean isResponse = message instanceof ClientResponse;
-        if (!node.connections().isConnected(from) || (supervisor.lifecycle.isRemoved() && !isResponse)) {
+        if (!node.connections.isConnected(from) || (supervisor.lifecycle.isRemoved() && !isResponse)) {
             return;
         }
         if (message instanceof Heartbeat heartbeat) {
-            peers.onHeartbeat(from, heartbeat, now);
-            membership.onHeartbeat(from, heartbeat);
+            node.peers.onHeartbeat(from, heartbeat, now);
+            node.membership.onHeartbeat(from, heartbeat);
         }
         ProxyLink link = node.link();
         if (message instanceof FormationNotice notice) {
@@ -138,16 +107,12 @@ final class PeerDispatcher implements TransportListener {
             if (probe != null) {
                 node.send(from.node(), probe);
             }
-        } else if (message instanceof ClientRequest request && link != null) {
-            List<Request> requests = decoder.decode(from, request.body(), ClientCodec::decodeRequests, now);
-            if (requests != null) {
-                requests.forEach(each -> link.handleRequest(from, each));
-            }
-        } else if (message instanceof ClientResponse response && link != null) {
-            List<Response> responses = decoder.decode(from, response.body(), ClientCodec::decodeResponses, now);
-            if (responses != null) {
-                responses.forEach(link::handleResponse);
-            }
+        } else if (message instanceof ClientRequest request) {
+            decoder.decode(from, request.body(), ClientCodec::decodeRequests, now)
+                    .ifPresent(requests -> requests.forEach(each -> link.handleRequest(from, each)));
+        } else if (message instanceof ClientResponse response) {
+            decoder.decode(from, response.body(), ClientCodec::decodeResponses, now)
+                    .ifPresent(responses -> responses.forEach(link::handleResponse));
         } else if (node.group() != null) {
             node.group().received(from, message, now);
         }
@@ -157,7 +122,9 @@ final class PeerDispatcher implements TransportListener {
         LogEntry entry = notice.entry();
         if (supervisor.refillPolicy.tryStart(notice, node.self().storage())) {
             supervisor.refill(from);
-        } else if (entry == null || decoder.decode(from, entry.payload(), Configuration::decode, now) != null) {
+        } else if (entry == null
+                || decoder.decode(from, entry.payload(), Configuration::decode, now)
+                        .isPresent()) {
             supervisor.formation.handle(new FormationEvent.Received(from, notice));
         }
     }
@@ -167,8 +134,8 @@ final class PeerDispatcher implements TransportListener {
             supervisor.removed(refusal.message());
             return;
         }
-        LocalIdentity identity = node.identity().get();
-        configuredPeers.refused(refusal, node.now());
+        LocalIdentity identity = node.identity.get();
+        node.configuredPeers.refused(refusal, node.now());
         boolean byCluster = refusal.kind() == Refusal.Kind.UNKNOWN_STORAGE && identity.cluster() == null; // [M4]
         supervisor.lifecycle.refused(refusal.message(), byCluster); // already logged by the transport
         boolean listed = refusal.voters().contains(node.self().node());

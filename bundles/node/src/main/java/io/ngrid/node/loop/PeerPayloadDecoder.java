@@ -3,9 +3,9 @@ package io.ngrid.node.loop;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.Member;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +25,10 @@ final class PeerPayloadDecoder {
         this.self = self;
     }
 
-    /** Returns null if the codec rejects the payload with an {@link IllegalArgumentException}. */
-    <T> @Nullable T decode(Member from, byte[] body, Function<byte[], T> codec, long now) {
+    /** Empty if the codec rejects the payload with an {@link IllegalArgumentException}. */
+    <T> Optional<T> decode(Member from, byte[] body, Function<byte[], T> codec, long now) {
         try {
-            return codec.apply(body);
+            return Optional.of(codec.apply(body));
         } catch (IllegalArgumentException e) {
             dropped++;
             if (dropped == 1 || now - loggedNanos >= LOG_INTERVAL_NANOS) {
@@ -40,7 +40,7 @@ final class PeerPayloadDecoder {
                         Printable.message(e.getMessage()));
                 loggedNanos = now;
             }
-            return null;
+            return Optional.empty();
         }
     }
 

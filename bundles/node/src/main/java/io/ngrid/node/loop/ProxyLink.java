@@ -5,6 +5,7 @@ import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
@@ -13,7 +14,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
-import io.ngrid.spi.transport.Transport;
+import io.ngrid.spi.message.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -28,7 +29,26 @@ import org.jspecify.annotations.Nullable;
  * leads. Local messages are queued, so that neither side is called reentrantly by the other. Event loop only.
  */
 final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
-    private final NodeContext node;
+    /** The node that the link belongs to. */
+    interface Host {
+        /** This node, with its current storage ID. */
+        Member self();
+
+        /** The replicated group, or null if none is open. */
+        @Nullable
+        ReplicatedGroup group();
+
+        /** Returns false if the buffer is full or there is no connection. */
+        boolean send(NodeId to, Message message);
+
+        UUID newUuid();
+
+        /** Monotonic time in nanoseconds. */
+        long now();
+    }
+
+    private final Host node;
+    private final Connections connections;
     private final CompletionQueue completions;
     private final ClientProxy proxy;
     private final WriteBatcher batches;
@@ -41,7 +61,8 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private String unavailableReason = "";
     private boolean outOfService;
 
-    ProxyLink(NodeContext node, Lane callback, long start) {
+    ProxyLink(Host node, Connections connections, Lane callback, long start) {
+        this.connections = connections;
         this.node = node;
         this.completions = new CompletionQueue(callback);
         this.batches = new WriteBatcher(() -> hasLevel(FeatureLevel.BATCHES), this::sendNow);
@@ -58,8 +79,8 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         long newGeneration = 0;
         String reason = noLeaderReason;
         if (newLeader != null && !newLeader.equals(node.self().node())) {
-            newGeneration = node.connections().generation(newLeader);
-            if (node.connections().member(newLeader) == null) {
+            newGeneration = connections.generation(newLeader);
+            if (connections.member(newLeader) == null) {
                 reachable = null;
                 reason = "the leader " + newLeader + " is not connected";
             }
@@ -112,8 +133,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
      * connection.
      */
     private boolean sendToLeader(byte[] body) {
-        Transport transport = node.transport();
-        return transport != null && transport.send(Objects.requireNonNull(leader), new ClientRequest(body));
+        return node.send(Objects.requireNonNull(leader), new ClientRequest(body));
     }
 
     @Override
@@ -167,15 +187,12 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     @Override
     public boolean isReachable(Member to) {
-        return to.equals(node.self()) || node.connections().isConnected(to);
+        return to.equals(node.self()) || connections.isConnected(to);
     }
 
     private boolean sendTo(Member to, byte[] body) {
-        Transport transport = node.transport();
-        if (transport == null || !node.connections().isConnected(to)) {
-            return true; // disconnected: the proxy will retry, here or at another leader
-        }
-        return transport.send(to.node(), new ClientResponse(body));
+        // After a disconnect the response is dropped: the proxy will retry, here or at another leader.
+        return !connections.isConnected(to) || node.send(to.node(), new ClientResponse(body));
     }
 
     void disconnected(Member member) {
@@ -205,11 +222,6 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     /** Whether any message is waiting for buffer space. */
     boolean isBackpressured() {
-        for (Outbox outbox : responses.values()) {
-            if (!outbox.isEmpty()) {
-                return true;
-            }
-        }
-        return !requests.isEmpty();
+        return !requests.isEmpty() || !responses.values().stream().allMatch(Outbox::isEmpty);
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of a node that other threads may read. Written by the event loop only. */
 final class PublishedState {
-    private final MapWatch watch;
+    final MapWatch watch;
     private final Runnable notifyListeners;
     private volatile @Nullable GridState state;
     private volatile int level = GridClient.UNKNOWN;
@@ -73,10 +73,6 @@ final class PublishedState {
 
     Optional<String> distrustReason() {
         return Optional.ofNullable(distrustReason);
-    }
-
-    MapWatch watch() {
-        return watch;
     }
 
     @Nullable

@@ -2,7 +2,6 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Member;
-import io.ngrid.spi.transport.Transport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +26,12 @@ final class RemovedPeers {
      * leadership.
      */
     void tick(List<Member> removed, @Nullable NodeId leader, long now) {
-        Transport transport = node.transport();
+
         for (Member member : removed) {
-            if (!node.connections().isConnected(member) || member.node().equals(leader)) {
+            if (!node.connections.isConnected(member) || member.node().equals(leader)) {
                 deadlines.remove(member);
-            } else if (now - deadlines.computeIfAbsent(member, first -> now + graceNanos) >= 0 && transport != null) {
-                transport.disconnect(member);
+            } else if (now - deadlines.computeIfAbsent(member, first -> now + graceNanos) >= 0) {
+                node.disconnect(member);
             }
         }
     }

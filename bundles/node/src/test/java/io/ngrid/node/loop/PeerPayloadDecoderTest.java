@@ -19,10 +19,10 @@ class PeerPayloadDecoderTest {
         PeerPayloadDecoder decoder = new PeerPayloadDecoder(new NodeId("node-1"));
         Request.Open open = new Request.Open(new UUID(3, 4), 1);
         assertThat(decoder.decode(OTHER, new byte[3], ClientCodec::decodeRequest, 0))
-                .isNull();
-        assertThat(decoder.decode(OTHER, new byte[3], Configuration::decode, 0)).isNull();
+                .isEmpty();
+        assertThat(decoder.decode(OTHER, new byte[3], Configuration::decode, 0)).isEmpty();
         assertThat(decoder.decode(OTHER, ClientCodec.encode(open), ClientCodec::decodeRequest, 0))
-                .isEqualTo(open);
+                .contains(open);
         assertThat(decoder.dropped()).isEqualTo(2);
     }
 }

@@ -31,7 +31,7 @@ class ProxyLinkTest {
 
     private final FakeTransport transport = new FakeTransport();
     private final FakeNode node = new FakeNode();
-    private final ProxyLink link = new ProxyLink(node, new StoppedLane(), 1);
+    private final ProxyLink link = new ProxyLink(node, node.connections, new StoppedLane(), 1);
     private final List<Integer> accepted = new ArrayList<>();
 
     ProxyLinkTest() {
@@ -185,7 +185,7 @@ class ProxyLinkTest {
         public void close() {}
     }
 
-    private final class FakeNode implements NodeContext {
+    private final class FakeNode implements ProxyLink.Host {
         final Connections connections = new Connections();
 
         @Override
@@ -194,18 +194,13 @@ class ProxyLinkTest {
         }
 
         @Override
-        public Transport transport() {
-            return transport;
+        public boolean send(NodeId to, Message message) {
+            return transport.send(to, message);
         }
 
         @Override
         public @Nullable ReplicatedGroup group() {
             return null;
-        }
-
-        @Override
-        public Connections connections() {
-            return connections;
         }
 
         @Override

@@ -44,12 +44,10 @@ public final class ApplyScheduler {
     private long submittedIndex;
     private long inFlightBytes;
 
-    /** Numbers of batches submitted and completed. */
-    private long submitted;
+    /** The last index that the listener was notified of. */
+    private long completedIndex;
 
-    private long completed;
-
-    /** The last batch submitted to the apply lane. Nothing may be applied inline until it has completed. */
+    /** The last index submitted to the apply lane. Nothing may be applied inline until it has completed. */
     private long lastOnLane;
 
     private boolean stopped;
@@ -98,21 +96,18 @@ public final class ApplyScheduler {
                 && inFlightBytes < MAX_IN_FLIGHT_BYTES
                 && bodies.memoryBytes() < MAX_BODIES_IN_MEMORY) {
             List<LogEntry> entries = log.entries(submittedIndex + 1, BATCH_BYTES);
-            long last = entries.get(entries.size() - 1).index();
-            if (last > commitIndex) {
-                entries = entries.subList(0, (int) (commitIndex - submittedIndex));
-            }
-            List<LogEntry> batch = List.copyOf(entries);
+            List<LogEntry> batch =
+                    entries.stream().limit(commitIndex - submittedIndex).toList();
             submittedIndex += batch.size();
             long bytes = batch.stream().mapToLong(LogEntry::size).sum();
             inFlightBytes += bytes;
-            submitted++;
-            if (completed >= lastOnLane
+
+            if (completedIndex >= lastOnLane
                     && bytes <= MAX_INLINE_BYTES
                     && batch.stream().allMatch(ApplyScheduler::isBrief)) {
                 applier.apply(batch);
             } else {
-                lastOnLane = submitted;
+                lastOnLane = submittedIndex;
                 lanes.apply().execute(() -> applier.apply(batch));
             }
         }
@@ -135,7 +130,7 @@ public final class ApplyScheduler {
             return;
         }
         inFlightBytes -= bytes;
-        completed++;
+        completedIndex = state.appliedIndex();
         listener.applied(state, outcomes, hashes);
         schedule();
     }

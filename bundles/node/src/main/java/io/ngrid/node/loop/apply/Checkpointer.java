@@ -9,7 +9,6 @@ import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -38,8 +37,8 @@ public final class Checkpointer {
 
     private final Group store;
     private final LongConsumer published;
-    private @Nullable Applier applier;
-    private @Nullable GroupLanes lanes;
+    private Applier applier;
+    private GroupLanes lanes;
 
     // Event loop only.
     private final RetryTimer backoff = new RetryTimer();
@@ -59,6 +58,7 @@ public final class Checkpointer {
     private volatile long lastBytes;
     private volatile @Nullable String shortage;
 
+    @SuppressWarnings("NullAway.Init") // set by bind
     public Checkpointer(Group store, LongConsumer published) {
         this.store = store;
         this.published = published;
@@ -96,9 +96,10 @@ public final class Checkpointer {
         shortage = cause == null || cause == Shortage.SPACE ? null : String.valueOf(failure.getMessage());
     }
 
-    public void bind(Applier stateOwner, GroupLanes groupLanes) {
-        this.applier = stateOwner;
-        this.lanes = groupLanes;
+    /** Completes construction. The lanes cannot be created first, because one of them runs {@link #publishIfDurable}. */
+    public void bind(Applier applier, GroupLanes lanes) {
+        this.applier = applier;
+        this.lanes = lanes;
     }
 
     /** Starts a checkpoint if one is due, and continues compaction as the voters catch up. Event loop only. */
@@ -129,20 +130,18 @@ public final class Checkpointer {
      */
     public void pause(Runnable whenIdle) {
         paused = true;
-        GroupLanes groupLanes = Objects.requireNonNull(lanes);
+
         Runnable barrier = () -> {
             publishingPaused = true;
-            groupLanes.loop().execute(whenIdle);
+            lanes.loop().execute(whenIdle);
         };
-        groupLanes
-                .apply()
-                .execute(() -> groupLanes.checkpoint().execute(barrier)); // queues after any checkpoint in progress
+        lanes.apply().execute(() -> lanes.checkpoint().execute(barrier)); // queues after any checkpoint in progress
     }
 
     /** Undoes {@link #pause}, after its callback has run. Event loop only. */
     public void resume() {
         paused = false;
-        Objects.requireNonNull(lanes).checkpoint().execute(() -> publishingPaused = false);
+        lanes.checkpoint().execute(() -> publishingPaused = false);
     }
 
     private boolean isDue(long index, boolean spaceNeeded, long nowNanos) {
@@ -155,11 +154,10 @@ public final class Checkpointer {
     private void start() {
         running = true;
         dirty = false;
-        Applier owner = Objects.requireNonNull(applier);
-        GroupLanes groupLanes = Objects.requireNonNull(lanes);
-        groupLanes.apply().execute(() -> {
-            Applier.Frozen frozen = owner.freeze();
-            groupLanes.checkpoint().execute(() -> write(frozen));
+
+        lanes.apply().execute(() -> {
+            Applier.Frozen frozen = applier.freeze();
+            lanes.checkpoint().execute(() -> write(frozen));
         });
     }
 
@@ -170,7 +168,7 @@ public final class Checkpointer {
             written = frozen;
         } catch (UnfinishedException e) {
             recordShortage(e);
-            Objects.requireNonNull(lanes).loop().execute(() -> finished(frozen, e));
+            lanes.loop().execute(() -> failed(e));
         }
     }
 
@@ -181,7 +179,7 @@ public final class Checkpointer {
     public void flushed() {
         Applier.Frozen waiting = written;
         if (waiting != null && store.log().flushedIndex() >= waiting.bodies().index()) {
-            Objects.requireNonNull(lanes).checkpoint().wake();
+            lanes.checkpoint().wake();
         }
     }
 
@@ -206,24 +204,21 @@ public final class Checkpointer {
         written = null;
         publishFailed = false;
         shortage = null;
-        Objects.requireNonNull(lanes).loop().execute(() -> finished(frozen, null));
+        lanes.loop().execute(() -> succeeded(frozen));
         return Long.MAX_VALUE;
     }
 
-    /**
-     * Runs on the event loop. A full disk does not fail the node: nothing was released, and the checkpoint is retried
-     * [D3].
-     */
-    private void finished(Applier.Frozen frozen, @Nullable UnfinishedException failure) {
+    private void succeeded(Applier.Frozen frozen) {
         running = false;
-        if (failure == null) {
-            backoff.succeeded();
-            published.accept(frozen.bodies().index());
-        } else {
-            dirty = true;
-            backoff.failed(Objects.requireNonNull(lanes).nanoTime());
-            LOG.warn(
-                    "event=checkpoint_failed reason=\"{}\"; retrying in {} s", failure.getMessage(), backoff.seconds());
-        }
+        backoff.succeeded();
+        published.accept(frozen.bodies().index());
+    }
+
+    /** A full disk does not fail the node: nothing was released, and the checkpoint is retried [D3]. */
+    private void failed(UnfinishedException failure) {
+        running = false;
+        dirty = true;
+        backoff.failed(lanes.nanoTime());
+        LOG.warn("event=checkpoint_failed reason=\"{}\"; retrying in {} s", failure.getMessage(), backoff.seconds());
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Checks that this node's state matches that of a majority of voters [R6]. Each node advertises, in its heartbeats, the
@@ -197,15 +198,10 @@ public final class StateAgreement {
     }
 
     private String text(Map<Long, TreeSet<NodeId>> voters) {
-        StringBuilder text = new StringBuilder("at index " + advertised.index());
-        String separator = " ";
-        for (Map.Entry<Long, TreeSet<NodeId>> group : voters.entrySet()) {
-            text.append(separator)
-                    .append(new StateHash(advertised.index(), group.getKey()).text())
-                    .append(" on ")
-                    .append(group.getValue());
-            separator = ", ";
-        }
-        return text.toString();
+        return "at index " + advertised.index() + " "
+                + voters.entrySet().stream()
+                        .map(group ->
+                                new StateHash(advertised.index(), group.getKey()).text() + " on " + group.getValue())
+                        .collect(Collectors.joining(", "));
     }
 }

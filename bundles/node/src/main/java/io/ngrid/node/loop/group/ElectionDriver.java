@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * vote is durable [E1]. Event loop only.
  */
 final class ElectionDriver {
-    private final Election core;
+    final Election core;
     private final GroupContext context;
     private final GroupState state;
     private final ReplicationDriver replication;
@@ -35,9 +35,7 @@ final class ElectionDriver {
     private final ChangeLog log;
 
     // The values last reported to the core.
-    private LogPosition reportedLast = LogPosition.ZERO;
-    private long reportedCommitIndex;
-    private long reportedReleaseIndex;
+    private ElectionEvent.LogChanged reportedLog = new ElectionEvent.LogChanged(LogPosition.ZERO, 0, 0);
     private StateHash reportedHash = StateHash.NONE;
     private ElectionEvent.DiskChanged reportedDisk = new ElectionEvent.DiskChanged(false, false);
 
@@ -62,10 +60,6 @@ final class ElectionDriver {
         this.log = context.store().log();
     }
 
-    Election core() {
-        return core;
-    }
-
     void handle(ElectionEvent event) {
         votes.whenDurable(() -> {
             reportProgress();
@@ -75,14 +69,11 @@ final class ElectionDriver {
 
     /** Updates the core's view of the log and the state hash, so that heartbeats and votes are never stale. */
     void reportProgress() {
-        if (!log.last().equals(reportedLast)
-                || replication.commitIndex() != reportedCommitIndex
-                || replication.releaseIndex() != reportedReleaseIndex) {
-            reportedLast = log.last();
-            reportedCommitIndex = replication.commitIndex();
-            reportedReleaseIndex = replication.releaseIndex();
-            execute(core.handle(
-                    new ElectionEvent.LogChanged(reportedLast, reportedCommitIndex, reportedReleaseIndex), state.now));
+        ElectionEvent.LogChanged current =
+                new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.releaseIndex);
+        if (!current.equals(reportedLog)) {
+            reportedLog = current;
+            execute(core.handle(current, state.now));
         }
         if (!context.agreement().advertised().equals(reportedHash)) {
             reportedHash = context.agreement().advertised();

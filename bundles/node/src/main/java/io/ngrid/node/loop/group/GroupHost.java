@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Callbacks from a {@link ReplicatedGroup} to its node. They run on the event loop unless stated otherwise. */
 public interface GroupHost extends RollbackDetector.Host, FollowerResponder.LocalCalls {
+    /** A task on one of the group's lanes failed. */
+    void handleFailure(Throwable failure);
+
     /** The voters, W or the feature level changed. */
     void configured(Configuration configuration);
 

@@ -9,6 +9,10 @@ final class GroupState {
     long now;
 
     long epoch;
+    long commitIndex;
+
+    /** The index up to which the voters no longer need this node's log. */
+    long releaseIndex;
 
     @Nullable
     NodeId leader;
@@ -20,7 +24,8 @@ final class GroupState {
     /** Whether a failure has permanently stopped this node from voting, acknowledging and leading [D1]. */
     boolean degraded;
 
-    GroupState(long epoch, long now) {
+    GroupState(long epoch, long commitIndex, long now) {
+        this.commitIndex = commitIndex;
         this.epoch = epoch;
         this.now = now;
     }

@@ -14,7 +14,6 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.Heartbeat;
-import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +23,7 @@ import java.util.Set;
  * The state that exists only while this node leads, for one epoch: client requests, and snapshot transfers to
  * followers. Connects both to the group's cores. Event loop only.
  */
-final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
+final class LeaderRole implements LeaderRequests.Log {
     final LeaderRequests requests;
     final SnapshotSender snapshots;
     private final GroupContext context;
@@ -56,7 +55,8 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
                 context.lanes(),
                 timeoutNanos,
                 new RateLimiter(config.snapshotRate(), now),
-                this);
+                context.host()::send,
+                replication::handle);
         requests = new LeaderRequests(
                 lastIndex() + 1,
                 timeoutNanos,
@@ -99,7 +99,7 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
         snapshots.stop();
     }
 
-    // ---- callbacks for client requests
+    // ---- the log, as client requests see it
 
     @Override
     public long lastIndex() {
@@ -116,7 +116,7 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
     @Override
     public long room() {
         long localLag = context.store().log().stagedBytes(); // the leader's disk counts like any other [R7]
-        return Math.min(replication.core().room(), Math.max(0, context.config().replicationLagMax() - localLag));
+        return Math.min(replication.core.room(), Math.max(0, context.config().replicationLagMax() - localLag));
     }
 
     @Override
@@ -131,7 +131,7 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
 
     @Override
     public void confirmReads(long firstRead, long lastRead) {
-        long round = election.core().nextRound();
+        long round = election.core.nextRound();
         for (long read = firstRead; read <= lastRead; read++) {
             replication.handle(new ReplicationEvent.ReadRequested(read, round));
         }
@@ -140,28 +140,11 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
 
     @Override
     public boolean isKnownTo(Member follower, long index) {
-        return replication.core().isKnownTo(follower, index);
+        return replication.core.isKnownTo(follower, index);
     }
 
     @Override
     public void busiestNodeChanged(Member node) {
         replication.handle(new ReplicationEvent.BusiestNodeChanged(node));
-    }
-
-    // ---- callbacks for snapshot transfers
-
-    @Override
-    public void send(NodeId to, SnapshotChunk chunk) {
-        context.host().send(to, chunk);
-    }
-
-    @Override
-    public void pinned(Member to, long index) {
-        replication.handle(new ReplicationEvent.SnapshotPinned(to, index));
-    }
-
-    @Override
-    public void progressed(Member to, long bytes) {
-        replication.handle(new ReplicationEvent.SnapshotProgressed(to, bytes));
     }
 }

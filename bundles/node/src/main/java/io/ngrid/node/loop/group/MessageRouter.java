@@ -51,7 +51,7 @@ final class MessageRouter {
         } else {
             state.now = now;
             if (message instanceof StorageHistories histories) {
-                context.rollbacks().received(from, histories, context.lanes().checkpoint());
+                context.rollbacks().received(from, histories);
             } else if (!context.rollbacks().rejects(from)) {
                 route(from, message);
             }

@@ -8,6 +8,8 @@ import io.ngrid.node.loop.apply.Checkpointer;
 import io.ngrid.node.loop.apply.DiskSpaceMonitor;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
+import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.NotLeaderResponder;
@@ -75,7 +77,8 @@ public final class ReplicatedGroup {
             Election electionCore,
             Replication replicationCore,
             GridState initial,
-            GroupLanes.Factory lanesFactory,
+            Lane loop,
+            Lanes laneSource,
             NGridConfig config,
             GroupHost host,
             LeaderRequests.Out clients,
@@ -89,10 +92,15 @@ public final class ReplicatedGroup {
         this.log = store.log();
         this.host = host;
         this.clients = clients;
-        state = new GroupState(electionCore.view().epoch(), now);
+        state = new GroupState(electionCore.view().epoch(), initial.appliedIndex(), now);
         checkpointer = new Checkpointer(store, this::compact);
-        lanes = lanesFactory.start(
-                log, at -> Math.min(checkpointer.publishIfDurable(at), space.tick(at)), this::flushed);
+        lanes = GroupLanes.start(
+                loop,
+                laneSource,
+                log,
+                at -> Math.min(checkpointer.publishIfDurable(at), space.tick(at)),
+                this::flushed,
+                host::handleFailure);
         applier = new ApplyScheduler(initial, log, store.bodies(), lanes, host::mapsChanged, this::applied);
         checkpointer.bind(applier.applier(), lanes);
         reader = new ElementReader(store.bodies(), lanes.reader(), lanes.apply(), lanes.loop());
@@ -103,7 +111,7 @@ public final class ReplicatedGroup {
         agreement = new StateAgreement(
                 self, configuration, new StateHash(initial.appliedIndex(), initial.hash()), timeoutNanos, now);
         try {
-            rollbacks = new RollbackDetector(self, store, config.durability(), random, host, now);
+            rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(self, config, store, lanes, host, votes, rollbacks, agreement);
             time = new Timekeeper(context, state, replicationCore, applier::state, timeOptions);
             host.configured(configuration);
@@ -226,7 +234,7 @@ public final class ReplicatedGroup {
         if (votes.isWriting()) {
             return election.sendKeepAlive();
         }
-        if (election.core().nextTickNanos() - now <= 0) {
+        if (election.core.nextTickNanos() - now <= 0) {
             election.handle(new ElectionEvent.Tick());
         }
         replication.tick();
@@ -241,15 +249,15 @@ public final class ReplicatedGroup {
             state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : null);
         }
         election.reportDisk(full.isPresent() || storage.isImpaired() || hung, hung);
-        rollbacks.tick(state().configuration(), lanes.checkpoint(), state.now);
+        rollbacks.tick(state().configuration(), state.now);
         if (!state.degraded && rollbacks.lacksHistory(state().configuration())) {
             election.persist(store.votes().read());
         }
         if (!state.degraded) {
             time.tick(state.now);
         }
-        checkpointer.tick(state(), replication.releaseIndex(), full.isPresent(), state.now);
-        long next = Math.min(election.core().nextTickNanos(), replication.nextTickNanos());
+        checkpointer.tick(state(), state.releaseIndex, full.isPresent(), state.now);
+        long next = Math.min(election.core.nextTickNanos(), replication.nextTickNanos());
         return state.role == null ? next : Math.min(next, state.role.nextNanos());
     }
 
@@ -286,10 +294,10 @@ public final class ReplicatedGroup {
         rollbacks.votePersisted();
     }
 
-    private void flushed(long ticket, long now) {
+    private void flushed(long ticket) {
         if (!closed) {
             checkpointer.flushed();
-            replication.flushed(ticket, now);
+            replication.flushed(ticket);
         }
     }
 
@@ -309,7 +317,7 @@ public final class ReplicatedGroup {
         if (closed) {
             return;
         }
-        long index = Math.min(checkpointIndex, replication.releaseIndex());
+        long index = Math.min(checkpointIndex, state.releaseIndex);
         if (index > 0) {
             log.compact(index, log.segmentBytes());
             lanes.writer().wake();
@@ -329,7 +337,7 @@ public final class ReplicatedGroup {
 
         @Override
         public long commitIndex() {
-            return replication.commitIndex();
+            return state.commitIndex;
         }
 
         @Override
@@ -340,7 +348,7 @@ public final class ReplicatedGroup {
 
     /** Returns whether a completed snapshot should still be installed, and discards it otherwise. */
     public boolean acceptSnapshot(IncomingSnapshot snapshot) {
-        long commitIndex = replication.commitIndex();
+        long commitIndex = state.commitIndex;
         boolean needed = !closed && !state.degraded && state.role == null && snapshot.index() > commitIndex;
         Optional<String> veto = needed ? rollbacks.truncationVeto(snapshot, commitIndex) : Optional.empty();
         veto.ifPresent(host::truncationVetoed);
@@ -413,12 +421,17 @@ public final class ReplicatedGroup {
         return state.role == null ? null : state.role.requests;
     }
 
+    /** The latest configuration in the log, committed or not. */
+    public Configuration configuration() {
+        return replication.configuration();
+    }
+
     public ElectionView electionView() {
-        return election.core().view();
+        return election.core.view();
     }
 
     public ReplicationView replicationView() {
-        return replication.core().view();
+        return replication.core.view();
     }
 
     /** The progress of the followers; empty unless this node leads. */

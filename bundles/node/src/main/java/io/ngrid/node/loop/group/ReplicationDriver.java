@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * core holds back acknowledgements until then [R1]. Event loop only.
  */
 final class ReplicationDriver {
-    private final Replication core;
+    final Replication core;
     private final GroupContext context;
     private final GroupState state;
     private final ApplyScheduler applier;
@@ -33,8 +33,7 @@ final class ReplicationDriver {
     private final ChangeLog log;
 
     private List<Member> removed;
-    private long commitIndex;
-    private long releaseIndex;
+
     private long reportedDeadline = Long.MAX_VALUE;
 
     ReplicationDriver(
@@ -52,26 +51,12 @@ final class ReplicationDriver {
         this.election = election;
         this.responder = new FollowerResponder(context.host());
         this.log = context.store().log();
-        this.removed = core.view().configuration().finallyRemoved();
-        this.commitIndex = applier.state().appliedIndex();
-    }
-
-    Replication core() {
-        return core;
+        this.removed = configuration().finallyRemoved();
     }
 
     /** The latest configuration in the log, committed or not. */
     Configuration configuration() {
         return core.view().configuration();
-    }
-
-    long commitIndex() {
-        return commitIndex;
-    }
-
-    /** The index up to which the voters no longer need this node's log. */
-    long releaseIndex() {
-        return releaseIndex;
     }
 
     boolean isRemoved(Member member) {
@@ -83,7 +68,7 @@ final class ReplicationDriver {
         return state.role == null ? List.of() : core.view().progress();
     }
 
-    /** The voters that lag so far that writes wait for them [R7]. */
+    /** The voters that lag so much that writes wait for them [R7]. */
     List<NodeId> laggingVoters() {
         List<NodeId> lagging = new ArrayList<>();
         if (state.role != null && log.stagedBytes() >= context.config().replicationLagMax()) {
@@ -106,12 +91,12 @@ final class ReplicationDriver {
         }
     }
 
-    void flushed(long ticket, long now) {
-        if (state.degraded) { // nothing is acknowledged any more, whichever file failed [D1]
+    void flushed(long ticket) {
+        if (state.degraded) { // a degraded node acknowledges nothing, whichever file failed [D1]
             return;
         }
-        state.now = now;
-        fsyncs.flushed(ticket, now);
+        state.now = context.lanes().nanoTime();
+        fsyncs.flushed(ticket, state.now);
         if (state.role != null) {
             context.rollbacks().acknowledged(log.flushedIndex());
         }
@@ -169,8 +154,8 @@ final class ReplicationDriver {
             context.rollbacks().acknowledged(send.message());
             context.host().send(send.to(), send.message());
         } else if (effect instanceof ReplicationEffect.Committed committed) {
-            commitIndex = committed.index();
-            applier.committed(commitIndex);
+            state.commitIndex = committed.index();
+            applier.committed(state.commitIndex);
         } else if (effect instanceof ReplicationEffect.Answerable answerable) {
             if (state.role != null) {
                 state.role.requests.answerable(answerable.index());
@@ -180,7 +165,7 @@ final class ReplicationDriver {
         } else if (effect instanceof ReplicationEffect.ReadConfirmed read && state.role != null) {
             state.role.requests.readConfirmed(read.read(), read.index());
         } else if (effect instanceof ReplicationEffect.Releasable releasable) {
-            releaseIndex = releasable.index();
+            state.releaseIndex = releasable.index();
         } else if (effect instanceof ReplicationEffect.SnapshotNeeded needed && state.role != null) {
             state.role.snapshots.needed(needed.to(), log.firstIndex(), state.now);
         } else if (effect instanceof ReplicationEffect.SnapshotDone done && state.role != null) {

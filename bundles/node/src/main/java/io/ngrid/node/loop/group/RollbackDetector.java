@@ -53,6 +53,7 @@ final class RollbackDetector {
     private final boolean isDurable;
     private final LongSupplier random;
     private final Host host;
+    private final Lane checkpoint;
 
     /** The history that each storage last announced. */
     private final Map<Member, StorageHistory> known = new HashMap<>();
@@ -74,7 +75,15 @@ final class RollbackDetector {
     /** Written by the checkpoint lane. */
     private volatile boolean saveFailed;
 
-    RollbackDetector(Member self, Group store, Durability durability, LongSupplier random, Host host, long now) {
+    RollbackDetector(
+            Member self,
+            Group store,
+            Durability durability,
+            LongSupplier random,
+            Host host,
+            Lane checkpoint,
+            long now) {
+        this.checkpoint = checkpoint;
         this.self = self;
         this.store = store;
         this.isDurable = durability == Durability.FSYNC;
@@ -157,7 +166,7 @@ final class RollbackDetector {
         return rejected.contains(from);
     }
 
-    void received(Member from, StorageHistories message, Lane checkpoint) {
+    void received(Member from, StorageHistories message) {
         boolean wasRolledBack = rolledBack;
         boolean wasRejected = rejects(from);
         for (Known reported : message.known()) {
@@ -170,7 +179,7 @@ final class RollbackDetector {
             }
         }
         if (!wasRolledBack && (rolledBack || (!wasRejected && rejects(from)))) {
-            save(checkpoint); // otherwise a crash before the periodic save would let the copy vote again
+            save(); // otherwise a crash before the periodic save would let the copy vote again
         }
     }
 
@@ -291,7 +300,7 @@ final class RollbackDetector {
         }
     }
 
-    void tick(@Nullable Configuration committed, Lane checkpoint, long now) {
+    void tick(@Nullable Configuration committed, long now) {
         if (rolledBack) {
             return;
         }
@@ -306,11 +315,11 @@ final class RollbackDetector {
             if (committed != null) {
                 retainVoters(committed.allVoters());
             }
-            save(checkpoint);
+            save();
         }
     }
 
-    private void save(Lane checkpoint) {
+    private void save() {
         List<Known> latest = histories();
         if (saveFailed || !latest.equals(saved)) {
             saved = latest;

@@ -40,10 +40,10 @@ public final class Timekeeper {
     private final Replication replication;
     private final Supplier<GridState> applied;
     private final ChangeLog log;
-    private final InstantSource wallClock;
+    private final Options options;
     private final NodeClock clock;
     private final ClockWriter writer;
-    private final Duration downtimeMax;
+
     private final boolean wasIdle;
     private final Set<Member> peers = new LinkedHashSet<>();
     private final Map<Member, Received> reports = new HashMap<>();
@@ -67,13 +67,12 @@ public final class Timekeeper {
         this.replication = replication;
         this.applied = applied;
         this.log = context.store().log();
-        this.wallClock = options.wallClock();
+        this.options = options;
         SavedClock saved = context.store().savedClock();
         clock = new NodeClock(saved, log.last(), state.now);
         writer = new ClockWriter(context.store(), context.lanes().checkpoint(), saved);
         wasIdle = saved.idle();
         dueNanos = state.now;
-        downtimeMax = options.downtimeMax();
     }
 
     /** The current log time, without downtime that no leader has bridged yet. */
@@ -83,7 +82,7 @@ public final class Timekeeper {
 
     /** The limit that applies if this node is elected now. */
     Duration downtimeMax() {
-        return hasLevel(FeatureLevel.DOWNTIME) ? downtimeMax : Duration.ZERO;
+        return hasLevel(FeatureLevel.DOWNTIME) ? options.downtimeMax : Duration.ZERO;
     }
 
     void connected(Member peer, long now) {
@@ -167,7 +166,7 @@ public final class Timekeeper {
         reports.clear();
         votes.clear();
         long previous = lastTimeline(all);
-        Downtime downtime = Downtime.decide(quorum, all, previous, downtimeMax.toNanos());
+        Downtime downtime = Downtime.decide(quorum, all, previous, options.downtimeMax.toNanos());
         logDecision(downtime);
         timeline = downtime.pauses() ? epoch : previous;
         return new ReplicationEvent.Lead(
@@ -219,7 +218,7 @@ public final class Timekeeper {
                                 + " TTLs continue with the time they had left{}; check the wall clocks, or raise downtime.max",
                         node,
                         seconds,
-                        downtimeMax.toSeconds(),
+                        options.downtimeMax.toSeconds(),
                         wasIdle ? " (the gap may include idle uptime during which none was pending)" : "");
             case NO_ESTIMATE -> {
                 if (downtime.gap() > Downtime.TOLERANCE_NANOS) {
@@ -260,6 +259,6 @@ public final class Timekeeper {
 
     /** The wall clock at a monotonic instant, which may lie before a slow step of the current turn. */
     private long wallMillis(long now) {
-        return wallClock.millis() - (context.lanes().nanoTime() - now) / 1_000_000;
+        return options.wallClock.millis() - (context.lanes().nanoTime() - now) / 1_000_000;
     }
 }

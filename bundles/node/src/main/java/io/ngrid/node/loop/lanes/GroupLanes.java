@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The lanes of one replicated group. The event loop belongs to the node; the group starts and stops the others.
@@ -18,50 +19,41 @@ import java.util.function.Consumer;
  * @param lanes the source of lanes and time
  */
 public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, Lane reader, Lanes lanes) {
-    /** Creates the lanes of a group. */
-    @FunctionalInterface
-    public interface Factory {
-        /**
-         * Starts the lanes.
-         *
-         * @param log the log that the writer lane flushes
-         * @param checkpoint run by the checkpoint lane after its tasks, and whenever it is woken
-         * @param flushed notified on the event loop after each flush
-         */
-        GroupLanes start(ChangeLog log, Lane.Tick checkpoint, FlushListener flushed);
-    }
-
-    /** Notified when log writes become durable. */
-    @FunctionalInterface
-    public interface FlushListener {
-        /** The log is durable up to the given ticket. */
-        void flushed(long ticket, long nowNanos);
-    }
-
-    public static Factory on(Lane loop, Lanes lanes, Consumer<Throwable> failed) {
-        return (log, checkpointTick, flushed) -> {
-            List<Lane> started = new ArrayList<>();
-            BiFunction<String, Lane.Tick, Lane> starter = (role, tick) -> {
-                try {
-                    Lane lane = lanes.start(role, tick, failed);
-                    started.add(lane);
-                    return lane;
-                } catch (UnfinishedException e) {
-                    started.forEach(Lane::stop);
-                    throw e;
-                }
-            };
-            Lane checkpoint = starter.apply("checkpoint", checkpointTick);
-            LogFlusher writer =
-                    new LogFlusher(log, ticket -> loop.execute(() -> flushed.flushed(ticket, lanes.nanoTime())));
-            return new GroupLanes(
-                    loop,
-                    starter.apply("log", writer::run),
-                    starter.apply("apply", now -> Long.MAX_VALUE),
-                    checkpoint,
-                    starter.apply("reader", now -> Long.MAX_VALUE),
-                    lanes);
+    /**
+     * Starts the lanes of a group.
+     *
+     * @param log the log that the writer lane flushes
+     * @param checkpointTick run by the checkpoint lane after its tasks, and whenever it is woken
+     * @param flushed notified on the event loop, after each flush, of the ticket up to which the log is durable
+     * @param failed notified on the event loop of anything that a lane throws
+     */
+    public static GroupLanes start(
+            Lane loop,
+            Lanes lanes,
+            ChangeLog log,
+            Lane.Tick checkpointTick,
+            LongConsumer flushed,
+            Consumer<Throwable> failed) {
+        List<Lane> started = new ArrayList<>();
+        BiFunction<String, Lane.Tick, Lane> starter = (role, tick) -> {
+            try {
+                Lane lane = lanes.start(role, tick, e -> loop.execute(() -> failed.accept(e)));
+                started.add(lane);
+                return lane;
+            } catch (UnfinishedException e) {
+                started.forEach(Lane::stop);
+                throw e;
+            }
         };
+        Lane checkpoint = starter.apply("checkpoint", checkpointTick);
+        LogFlusher writer = new LogFlusher(log, ticket -> loop.execute(() -> flushed.accept(ticket)));
+        return new GroupLanes(
+                loop,
+                starter.apply("log", writer::run),
+                starter.apply("apply", now -> Long.MAX_VALUE),
+                checkpoint,
+                starter.apply("reader", now -> Long.MAX_VALUE),
+                lanes);
     }
 
     public long nanoTime() {

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.membership;
 
+import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.group.ReplicatedGroup;
@@ -23,30 +24,30 @@ public final class LeadershipTransferTracker {
     private boolean closing;
     private boolean awaitingSuccessor;
 
-    public LeadershipTransferTracker(NodeId self, long electionTimeoutNanos) {
-        this.self = self;
-        this.timeoutNanos = TRANSFER_TIMEOUTS * electionTimeoutNanos;
+    public LeadershipTransferTracker(NGridConfig config) {
+        self = config.nodeId();
+        timeoutNanos = TRANSFER_TIMEOUTS * config.electionTimeout().toNanos();
     }
 
-    /** Starts a transfer that an operator requested. Only one can be in progress. */
+    /**
+     * Starts a transfer that an operator requested.
+     *
+     * @throws IllegalStateException if this node has no group, or another transfer is in progress
+     */
     public void transfer(
             @Nullable NodeId to, @Nullable ReplicatedGroup group, long now, CompletableFuture<Transferred> result) {
         if (closing) {
             result.completeExceptionally(new NodeClosedException("node " + self + " is closing"));
         } else if (group == null) {
-            reject(result, self + " belongs to no cluster yet, or its storage has failed");
+            throw new IllegalStateException(self + " belongs to no cluster yet, or its storage has failed");
         } else if (transfer != null) {
-            reject(result, self + " is already transferring leadership");
+            throw new IllegalStateException(self + " is already transferring leadership");
         } else if (to != null && to.equals(group.leader())) {
             result.complete(new Transferred(to, 0));
         } else {
             transfer = new Transfer(to, group.epoch(), now, result);
             group.transferLeadership(to, now);
         }
-    }
-
-    private static void reject(CompletableFuture<Transferred> result, String reason) {
-        result.completeExceptionally(new IllegalStateException(reason));
     }
 
     /** Called when this node begins to shut down. */
@@ -61,7 +62,7 @@ public final class LeadershipTransferTracker {
     /** Called when no voter took over. */
     public void failed(String reason) {
         awaitingSuccessor = false;
-        failPending(new IllegalStateException(reason));
+        fail(reason);
     }
 
     /** Whether this node is shutting down and has no leadership left to transfer. */
@@ -80,19 +81,23 @@ public final class LeadershipTransferTracker {
         if (leader != null && group.epoch() > pending.epoch()) {
             complete(pending, leader, now);
         } else if (now - pending.startNanos() >= timeoutNanos) {
-            failPending(new IllegalStateException("no leader has been elected yet"));
+            fail("no leader has been elected yet");
         }
     }
 
     private void complete(Transfer pending, NodeId leader, long now) {
         if (leader.equals(self)) {
-            failPending(new IllegalStateException(self + " leads again: its successor was not elected"));
+            fail(self + " leads again: its successor was not elected");
         } else if (pending.to() != null && !pending.to().equals(leader)) {
-            failPending(new IllegalStateException(leader + " leads now, not " + pending.to()));
+            fail(leader + " leads now, not " + pending.to());
         } else {
             transfer = null;
             pending.result().complete(new Transferred(leader, (now - pending.startNanos()) / 1_000_000));
         }
+    }
+
+    private void fail(String reason) {
+        failPending(new IllegalStateException(reason));
     }
 
     /** Fails the pending operator request, if any. */

@@ -48,10 +48,11 @@ public final class MembershipController {
     private final NodeId self;
     private final Membership policy;
     private final InitialVoters initial;
+    private final Connections connections;
     private final long startedNanos;
 
     /** When each member last connected or disconnected. */
-    private final Map<Member, Long> onConnectionChange = new HashMap<>();
+    private final Map<Member, Long> connectionChangeNanos = new HashMap<>();
 
     /**
      * Learners that this node promoted as initial voters. A script may still request their promotion, and expects
@@ -66,7 +67,8 @@ public final class MembershipController {
 
     private long checkedNanos;
 
-    public MembershipController(NGridConfig config, ConfiguredPeers peers, long nowNanos) {
+    public MembershipController(NGridConfig config, ConfiguredPeers peers, Connections connections, long nowNanos) {
+        this.connections = connections;
         this.initial = new InitialVoters(config, peers);
         this.self = config.nodeId();
         this.policy = config.membership();
@@ -76,20 +78,20 @@ public final class MembershipController {
 
     /** Called when a member connects or disconnects. */
     public void onConnectionChange(Member member, long now) {
-        onConnectionChange.put(member, now);
+        connectionChangeNanos.put(member, now);
     }
 
     public void onHeartbeat(Member from, Heartbeat heartbeat) {
         initial.onHeartbeat(from, heartbeat);
     }
 
-    public void tick(ReplicatedGroup group, Connections connections, long now) {
-        result(group, now);
+    public void tick(ReplicatedGroup group, long now) {
+        checkPending(group, now);
         if (now - checkedNanos < CHECK_INTERVAL_NANOS || !canPropose(group)) {
             return;
         }
         checkedNanos = now;
-        Configuration current = group.replicationView().configuration();
+        Configuration current = group.configuration();
         if (promoteInitialVoters(group, current)) {
             return;
         }
@@ -105,7 +107,7 @@ public final class MembershipController {
                     : policy.promote().contains(learner.node())
                             && current.voters().size() < MAX_VOTERS;
             VoterSet next = with(current, learner);
-            if (shouldPromote && promotionObstacle(group, learner).isEmpty() && hasQuorum(next, connections)) {
+            if (shouldPromote && promotionObstacle(group, learner).isEmpty() && hasQuorum(next)) {
                 LOG.info(
                         "state={} node={} storage={}",
                         lost == null ? "promoting" : "replacing",
@@ -140,13 +142,13 @@ public final class MembershipController {
     }
 
     private long absentNanos(Member voter, long now) {
-        return now - onConnectionChange.getOrDefault(voter, startedNanos);
+        return now - connectionChangeNanos.getOrDefault(voter, startedNanos);
     }
 
     private static boolean canPropose(ReplicatedGroup group) {
         return group.canReconfigure()
-                && !group.replicationView().configuration().isJoint()
-                && group.replicationView().configuration().level() >= FeatureLevel.MEMBERS;
+                && !group.configuration().isJoint()
+                && group.configuration().level() >= FeatureLevel.MEMBERS;
     }
 
     /** The current voters plus the given member, which replaces any voter with the same node ID. */
@@ -158,7 +160,7 @@ public final class MembershipController {
     }
 
     /** Whether enough of these voters are connected to elect a leader and accept writes. */
-    private boolean hasQuorum(VoterSet next, Connections connections) {
+    private boolean hasQuorum(VoterSet next) {
         long connected = next.members().stream()
                 .filter(voter -> voter.node().equals(self) || connections.isConnected(voter))
                 .count();
@@ -186,10 +188,9 @@ public final class MembershipController {
     // ---- operator requests
 
     /** Promotes a learner to voter, replacing a lost storage with the same node ID if there is one. */
-    public void promote(
-            NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
+    public void promote(NodeId node, ReplicatedGroup group, long now, CompletableFuture<String> result) {
         Member learner = connections.member(node);
-        Configuration latest = group.replicationView().configuration();
+        Configuration latest = group.configuration();
         if (pending == null
                 && learner != null
                 && promoted.contains(learner)
@@ -212,15 +213,13 @@ public final class MembershipController {
         if (current.voter(node) == null && current.voters().size() >= MAX_VOTERS) {
             throw new IllegalStateException("the cluster has " + MAX_VOTERS + " voters, which is the maximum");
         }
-        Optional<String> obstacle = promotionObstacle(group, learner);
-        if (obstacle.isPresent()) {
-            throw new IllegalStateException(obstacle.get());
-        }
-        propose(group, connections, current, with(current, learner), null, node + " is a voter now", now, result);
+        promotionObstacle(group, learner).ifPresent(obstacle -> {
+            throw new IllegalStateException(obstacle);
+        });
+        propose(group, with(current, learner), null, node + " is a voter now", now, result);
     }
 
-    public void remove(
-            NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
+    public void remove(NodeId node, ReplicatedGroup group, long now, CompletableFuture<String> result) {
         Configuration current = requireReady(group);
         Member voter = current.voter(node);
         Member member = voter != null ? voter : connections.member(node);
@@ -243,11 +242,10 @@ public final class MembershipController {
         }
         VoterSet next = new VoterSet(remaining, current.replicationQuorum());
         Member removed = current.removed().contains(member) ? null : member; // already listed if this is a retry
-        propose(group, connections, current, next, removed, node + " is removed", now, result);
+        propose(group, next, removed, node + " is removed", now, result);
     }
 
-    public void setReplicationQuorum(
-            int value, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
+    public void setReplicationQuorum(int value, ReplicatedGroup group, long now, CompletableFuture<String> result) {
         Configuration current = requireReady(group);
         if (value < 0 || value > current.voters().size()) {
             throw new IllegalStateException("replication.quorum = " + value + " is not allowed: majority, or 1 to "
@@ -257,11 +255,11 @@ public final class MembershipController {
         int disks = next.quorums().replication();
         String successMessage =
                 "each write is on " + disks + (disks == 1 ? " disk" : " disks") + " now before it is acknowledged";
-        propose(group, connections, current, next, null, successMessage, now, result);
+        propose(group, next, null, successMessage, now, result);
     }
 
     private Configuration requireReady(ReplicatedGroup group) {
-        Configuration current = group.replicationView().configuration();
+        Configuration current = group.configuration();
         if (current.level() < FeatureLevel.MEMBERS) {
             throw new IllegalStateException("the cluster is at feature level " + current.level()
                     + ": its members can change from level " + FeatureLevel.MEMBERS + " on, see ngrid:upgrade");
@@ -274,19 +272,17 @@ public final class MembershipController {
 
     private void propose(
             ReplicatedGroup group,
-            Connections connections,
-            Configuration current,
             VoterSet next,
             @Nullable Member removed,
             String successMessage,
             long now,
             CompletableFuture<String> result) {
-        if (!hasQuorum(next, connections)) {
+        if (!hasQuorum(next)) {
             throw new IllegalStateException("the cluster could not accept writes with the voters " + names(next)
                     + ", since too few of them are connected");
         }
-        Configuration change = current.changedTo(next, removed);
-        if (change.equals(current)) {
+        Configuration change = group.configuration().changedTo(next, removed);
+        if (change.equals(group.configuration())) {
             result.complete(successMessage);
             return;
         }
@@ -300,12 +296,12 @@ public final class MembershipController {
         group.proposeConfiguration(change);
     }
 
-    private void result(ReplicatedGroup group, long now) {
+    private void checkPending(ReplicatedGroup group, long now) {
         PendingChange change = pending;
         if (change == null) {
             return;
         }
-        Configuration latest = group.replicationView().configuration();
+        Configuration latest = group.configuration();
         proposed |= latest.isJoint();
         if (change.target().equals(group.state().configuration())) {
             pending = null;

@@ -1,7 +1,6 @@
 package io.ngrid.node.loop.membership;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.spi.Configuration;
@@ -20,14 +19,14 @@ public final class QuorumLossAnalyzer {
     /** Number of election timeouts that nodes may take to connect after a start. */
     private static final int STARTUP_TIMEOUTS = 10;
 
-    private final long graceNanos;
-    private final long startedNanos;
+    private final long graceEndsNanos;
     private final PeerTracker peers;
+    private final Connections connections;
 
-    public QuorumLossAnalyzer(PeerTracker peers, long electionTimeoutNanos, long nowNanos) {
+    public QuorumLossAnalyzer(PeerTracker peers, Connections connections, long electionTimeoutNanos, long nowNanos) {
+        this.connections = connections;
         this.peers = peers;
-        graceNanos = STARTUP_TIMEOUTS * electionTimeoutNanos;
-        startedNanos = nowNanos;
+        graceEndsNanos = nowNanos + STARTUP_TIMEOUTS * electionTimeoutNanos;
     }
 
     /**
@@ -60,35 +59,25 @@ public final class QuorumLossAnalyzer {
             LogPosition last,
             long epoch,
             @Nullable NodeId leader,
-            boolean isHealthy) {
-        public static LocalNode of(Member member, ReplicatedGroup group, boolean isHealthy) {
-            return new LocalNode(
-                    member,
-                    group.replicationView().configuration(),
-                    group.log().last(),
-                    group.epoch(),
-                    isHealthy ? group.leader() : null,
-                    isHealthy);
-        }
-    }
+            boolean isHealthy) {}
 
     /**
      * Compares the logs of all voters.
      *
      * @throws IllegalStateException if the cluster has a leader, or could elect one
      */
-    public Analysis analyze(LocalNode local, Connections connections, long now) {
+    public Analysis analyze(LocalNode local, long now) {
         requireNoLeader(local.leader());
-        if (now - startedNanos < graceNanos) {
+        if (now - graceEndsNanos < 0) {
             throw new IllegalStateException("this node has just started, and its peers may still be connecting: wait "
-                    + ((graceNanos - (now - startedNanos)) / 1_000_000_000L + 1) + " s");
+                    + ((graceEndsNanos - now) / 1_000_000_000L + 1) + " s");
         }
         if (local.configuration()
-                .canElect(voter -> voter.equals(local.member()) ? local.isHealthy() : canVote(voter, connections))) {
+                .canElect(voter -> voter.equals(local.member()) ? local.isHealthy() : canVote(voter))) {
             throw new IllegalStateException(
                     "enough voters are reachable to elect a leader: recovery is not needed, wait for the election");
         }
-        return report(local, connections);
+        return report(local);
     }
 
     private void requireNoLeader(@Nullable NodeId local) {
@@ -102,12 +91,12 @@ public final class QuorumLossAnalyzer {
     }
 
     /** A connected voter that has not sent a heartbeat yet is assumed to be healthy. */
-    private boolean canVote(Member voter, Connections connections) {
+    private boolean canVote(Member voter) {
         Heartbeat heartbeat = peers.lastHeartbeat(voter.node());
         return connections.isConnected(voter) && (heartbeat == null || heartbeat.healthy());
     }
 
-    private Analysis report(LocalNode local, Connections connections) {
+    private Analysis report(LocalNode local) {
         LogPosition longest = local.last();
         long epoch = local.epoch();
         NodeId better = null;
@@ -140,14 +129,12 @@ public final class QuorumLossAnalyzer {
                 better = voter.node();
             }
         }
-        lines.append(
-                better == null
-                        ? "No reachable node has a longer log: recover on this node.\n"
-                        : better + " has the longest undamaged log: recover on that node.\n");
-        lines.append("May be lost: writes acknowledged after entry ")
-                .append(longest)
-                .append(missing.isEmpty() ? "." : " and stored only on " + String.join(", ", missing) + ".");
-        return new Analysis(lines.toString(), local.last(), epoch, better);
+        String advice = better == null
+                ? "No reachable node has a longer log: recover on this node.\n"
+                : better + " has the longest undamaged log: recover on that node.\n";
+        String risk = "May be lost: writes acknowledged after entry " + longest
+                + (missing.isEmpty() ? "." : " and stored only on " + String.join(", ", missing) + ".");
+        return new Analysis(lines + advice + risk, local.last(), epoch, better);
     }
 
     private static String line(Member voter, String description) {

@@ -6,7 +6,6 @@ import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
-import io.ngrid.spi.storage.CorruptionException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +25,7 @@ public final class RefillPolicy {
         probedNanos = nowNanos - PROBE_INTERVAL_NANOS;
     }
 
-    /** Called with the failure that degrades the node. */
-    public void failed(Throwable cause) {
-        requested |= cause instanceof CorruptionException && !used;
-    }
-
-    /** Requests a refill because the storage was rolled back [M8]. */
+    /** Requests a refill because the storage is corrupt, or was rolled back [M8]. */
     public void request() {
         requested |= !used;
     }

@@ -28,12 +28,14 @@ public final class UpgradeCoordinator {
     private final NodeId self;
     private final int knownLevel;
     private final long settleNanos;
+    private final Connections connections;
     private final long startedNanos;
     private final Map<NodeId, Advertised> advertised = new HashMap<>();
     private long checkedNanos;
     private volatile String olderNodes = "";
 
-    public UpgradeCoordinator(NodeId self, int knownLevel, long settleNanos, long nowNanos) {
+    public UpgradeCoordinator(NodeId self, int knownLevel, long settleNanos, Connections connections, long nowNanos) {
+        this.connections = connections;
         this.self = self;
         this.knownLevel = knownLevel;
         this.settleNanos = settleNanos;
@@ -44,25 +46,25 @@ public final class UpgradeCoordinator {
     /** A reconnect does not restart the settle period; only a different level or storage does. */
     public void connected(Peer peer, long now) {
         Advertised before = advertised.get(peer.info().id());
-        boolean same = before != null && before.level == peer.knownLevel() && before.member.equals(peer.member());
-        long since = before != null && same ? before.sinceNanos : now;
-        advertised.put(peer.info().id(), new Advertised(peer.member(), peer.knownLevel(), since));
+        if (before == null || before.level != peer.knownLevel() || !before.member.equals(peer.member())) {
+            advertised.put(peer.info().id(), new Advertised(peer.member(), peer.knownLevel(), now));
+        }
     }
 
     /**
      * Refreshes {@link #olderNodes}. On the leader, raises the level once all voters have settled on a newer version.
      */
-    public void tick(ReplicatedGroup group, Connections connections, long now) {
-        Configuration configuration = group.replicationView().configuration();
+    public void tick(ReplicatedGroup group, long now) {
+        Configuration configuration = group.configuration();
         if (!isDue(configuration.level(), now)) {
             return;
         }
-        olderNodes = blockers(configuration, connections);
+        olderNodes = blockers(configuration);
         if (!group.canReconfigure() || configuration.isJoint()) {
             return;
         }
         int common = commonLevel(configuration);
-        if (common > configuration.level() && isSettled(configuration, connections, now)) {
+        if (common > configuration.level() && isSettled(configuration, now)) {
             LOG.info("state=raising_level node={} from={} to={}", self, configuration.level(), common);
             group.proposeConfiguration(configuration.atLevel(common));
         }
@@ -89,14 +91,14 @@ public final class UpgradeCoordinator {
      * @return a message for the operator
      * @throws IllegalStateException if the level cannot be raised now
      */
-    public String raise(ReplicatedGroup group, Connections connections, boolean withoutAbsent) {
-        Configuration configuration = group.replicationView().configuration();
+    public String raise(ReplicatedGroup group, boolean withoutAbsent) {
+        Configuration configuration = group.configuration();
         if (configuration.level() >= knownLevel) {
             return "the cluster is at feature level " + configuration.level()
                     + ", the highest that this version supports";
         }
-        Configuration considered = withoutAbsent ? connectedOnly(configuration, connections) : configuration;
-        String obstacle = blockers(considered, connections);
+        Configuration considered = withoutAbsent ? connectedOnly(configuration) : configuration;
+        String obstacle = blockers(considered);
         if (!obstacle.isEmpty() || !group.canReconfigure()) {
             throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
                     + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
@@ -107,15 +109,14 @@ public final class UpgradeCoordinator {
     }
 
     /** The configuration, restricted to this node and the connected voters. */
-    private Configuration connectedOnly(Configuration configuration, Connections connections) {
-        List<Member> connected = configuration.voters().stream()
-                .filter(voter -> voter.node().equals(self) || connections.isConnected(voter))
-                .toList();
+    private Configuration connectedOnly(Configuration configuration) {
+        List<Member> connected =
+                configuration.voters().stream().filter(this::isReachable).toList();
         return new Configuration(configuration.cluster(), connected, 0, configuration.level());
     }
 
     /** Whether any connected node does not support the level. */
-    public boolean hasPeerBelow(int level, Connections connections) {
+    public boolean hasPeerBelow(int level) {
         return advertised.values().stream()
                 .anyMatch(other -> other.level < level && connections.isConnected(other.member));
     }
@@ -130,31 +131,25 @@ public final class UpgradeCoordinator {
     }
 
     /** Whether all voters are connected and have supported {@link #commonLevel} for the settle period. */
-    boolean isSettled(Configuration configuration, Connections connections, long now) {
-        for (Member voter : configuration.voters()) {
-            long since = startedNanos;
-            if (!voter.node().equals(self)) {
-                Advertised other = advertised.get(voter.node());
-                if (other == null || !connections.isConnected(voter)) {
-                    return false;
-                }
-                since = other.sinceNanos;
-            }
-            if (now - since < settleNanos) {
-                return false;
-            }
-        }
-        return true;
+    boolean isSettled(Configuration configuration, long now) {
+        return configuration.voters().stream().allMatch(voter -> {
+            Advertised peer = voter.node().equals(self) ? null : advertised.get(voter.node());
+            return isReachable(voter) && now - (peer == null ? startedNanos : peer.sinceNanos) >= settleNanos;
+        });
+    }
+
+    private boolean isReachable(Member voter) {
+        return voter.node().equals(self) || connections.isConnected(voter);
     }
 
     /**
      * Describes the voters that keep the cluster below the highest level that this node supports; empty if there are
      * none.
      */
-    String blockers(Configuration configuration, Connections connections) {
+    String blockers(Configuration configuration) {
         Map<NodeId, String> byNode = new TreeMap<>();
         for (Member voter : configuration.voters()) {
-            if (!voter.node().equals(self) && !connections.isConnected(voter)) {
+            if (!isReachable(voter)) {
                 byNode.put(voter.node(), voter.node() + " is unreachable");
             } else if (supportedLevel(voter) < knownLevel) {
                 byNode.put(voter.node(), voter.node() + " supports level " + supportedLevel(voter) + ": upgrade it");

@@ -7,7 +7,6 @@ import io.ngrid.spi.transport.Refusal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Which node answers at each address in this node's {@code peers}, other than its own address. Event loop only. */
 public final class ConfiguredPeers {
@@ -22,7 +21,12 @@ public final class ConfiguredPeers {
         this.addresses = remoteAddresses(config);
     }
 
-    public static List<PeerAddress> remoteAddresses(NGridConfig config) {
+    /** Whether {@code peers} lists any address other than this node's. */
+    public static boolean hasRemote(NGridConfig config) {
+        return !remoteAddresses(config).isEmpty();
+    }
+
+    private static List<PeerAddress> remoteAddresses(NGridConfig config) {
         return config.peers().stream()
                 .filter(peer -> peer.port() != config.port() || !peer.host().equals(config.host()))
                 .distinct()
@@ -48,8 +52,7 @@ public final class ConfiguredPeers {
     public List<Member> members(Member self) {
         return addresses.stream()
                 .map(members::get)
-                .filter(Objects::nonNull)
-                .filter(member -> !member.equals(self))
+                .filter(member -> member != null && !member.equals(self))
                 .distinct()
                 .toList();
     }

@@ -50,15 +50,13 @@ public final class BackgroundFileTask {
             result.completeExceptionally(new IllegalStateException(activity + " already: try later"));
             return;
         }
-        Lane started;
         try {
-            started = lanes.start(role, now -> Long.MAX_VALUE, result::completeExceptionally);
+            lane = lanes.start(role, now -> Long.MAX_VALUE, result::completeExceptionally);
         } catch (UnfinishedException e) {
             result.completeExceptionally(e);
             return;
         }
-        lane = started;
-        started.execute(() -> {
+        lane.execute(() -> {
             try {
                 result.complete(task.apply(this::checkOpen));
             } finally {

@@ -31,6 +31,11 @@ public final class ProgressEstimate {
         return ", about " + duration((long) Math.ceil((total - done) / rate / SECOND)) + " left";
     }
 
+    /** The progress of a transfer in MiB, followed by the remaining time. */
+    String describeBytes(long done, long total, long nowNanos) {
+        return (done >> 20) + " of " + (total >> 20) + " MiB" + remaining(done, total, nowNanos);
+    }
+
     private static String duration(long seconds) {
         if (seconds < 120) {
             return seconds + " s";

@@ -70,6 +70,15 @@ public final class SnapshotReceiver {
             this.checkpointLength = first.checkpointLength();
         }
 
+        /** Checkpoint lane only. */
+        void discardFiles() {
+            IncomingSnapshot open = files;
+            files = null;
+            if (open != null) {
+                open.discard();
+            }
+        }
+
         boolean matches(Member sender, SnapshotChunk chunk) {
             return from.equals(sender)
                     && snapshot.equals(chunk.snapshot())
@@ -103,16 +112,12 @@ public final class SnapshotReceiver {
         if (active == null || !active.matches(from, chunk)) {
             active = begin(from, chunk);
         }
-        Transfer current = active;
-        current.epoch = chunk.epoch();
-        List<SnapshotChunk> buffered = current.buffered;
-        if (buffered != null) {
-            if (buffered.size() < MAX_BUFFERED_CHUNKS) { // the leader resends the rest
-                buffered.add(chunk);
-            }
-            return;
+        active.epoch = chunk.epoch();
+        if (active.buffered == null) {
+            accept(active, chunk);
+        } else if (active.buffered.size() < MAX_BUFFERED_CHUNKS) { // the leader resends the rest
+            active.buffered.add(chunk);
         }
-        accept(current, chunk);
     }
 
     private void accept(Transfer current, SnapshotChunk chunk) {
@@ -133,10 +138,7 @@ public final class SnapshotReceiver {
     }
 
     private Transfer begin(Member from, SnapshotChunk chunk) {
-        Transfer previous = transfer;
-        if (previous != null) {
-            discard(previous);
-        }
+        discard();
         Transfer started = new Transfer(from, chunk);
         transfer = started;
         LOG.info(
@@ -191,11 +193,7 @@ public final class SnapshotReceiver {
         try {
             step.run();
         } catch (UnfinishedException | CorruptionException | IllegalArgumentException e) {
-            IncomingSnapshot files = current.files;
-            current.files = null;
-            if (files != null) {
-                files.discard();
-            }
+            current.discardFiles();
             lanes.loop().execute(() -> failed(current, e));
         } catch (RuntimeException e) {
             stopped = true; // more steps may be queued, and a failed file must not be retried
@@ -251,8 +249,7 @@ public final class SnapshotReceiver {
         if (estimate == null || active.length == 0) {
             return (active.written >> 20) + " MiB so far";
         }
-        return (active.written >> 20) + " of " + (active.length >> 20) + " MiB"
-                + estimate.remaining(active.written, active.length, lanes.nanoTime());
+        return estimate.describeBytes(active.written, active.length, lanes.nanoTime());
     }
 
     /** Discards the current snapshot, which is no longer needed. */
@@ -260,18 +257,8 @@ public final class SnapshotReceiver {
         Transfer previous = transfer;
         transfer = null;
         if (previous != null) {
-            discard(previous);
+            lanes.checkpoint().execute(previous::discardFiles);
         }
-    }
-
-    private void discard(Transfer previous) {
-        lanes.checkpoint().execute(() -> {
-            IncomingSnapshot files = previous.files;
-            previous.files = null;
-            if (files != null) {
-                files.discard();
-            }
-        });
     }
 
     private void acknowledge(Transfer current, Outcome outcome) {

@@ -8,14 +8,19 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
+import io.ngrid.spi.replication.ReplicationEvent;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,17 +40,6 @@ public final class SnapshotSender {
 
     /** How long the files stay pinned for a follower that makes no progress. */
     static final long IDLE_TIMEOUT_NANOS = 60_000_000_000L;
-
-    /** Callbacks to the group. */
-    public interface Host {
-        void send(NodeId to, SnapshotChunk chunk);
-
-        /** The log after the index must be retained for the follower; 0 releases it. */
-        void pinned(Member to, long index);
-
-        /** The follower has written more bytes. */
-        void progressed(Member to, long bytes);
-    }
 
     private static final class Transfer {
         final Member to;
@@ -70,6 +64,13 @@ public final class SnapshotSender {
             this.progressNanos = now;
             this.estimate = new ProgressEstimate(0, now);
         }
+
+        /** Continues from a position that the follower is assumed to have written. */
+        void seek(long position, long now) {
+            sent = position;
+            acked = position;
+            estimate = new ProgressEstimate(position, now);
+        }
     }
 
     private final long epoch;
@@ -77,25 +78,33 @@ public final class SnapshotSender {
     private final GroupLanes lanes;
     private final long retryNanos;
     private final RateLimiter rateLimiter;
-    private final Host host;
+    private final BiConsumer<NodeId, SnapshotChunk> network;
+    private final Consumer<ReplicationEvent> replication;
     private final Map<NodeId, Transfer> transfers = new TreeMap<>();
     private final BackgroundFileTask verifyTask;
     private long verifiedIndex;
     private boolean closed;
 
+    /**
+     * Creates the sender for an epoch.
+     *
+     * @param replication notified of progress, and of the index after which the log must be retained for a follower
+     */
     public SnapshotSender(
             long epoch,
             Checkpoints checkpoints,
             GroupLanes lanes,
             long retryNanos,
             RateLimiter rateLimiter,
-            Host host) {
+            BiConsumer<NodeId, SnapshotChunk> network,
+            Consumer<ReplicationEvent> replication) {
         this.epoch = epoch;
         this.checkpoints = checkpoints;
         this.lanes = lanes;
         this.retryNanos = retryNanos;
         this.rateLimiter = rateLimiter;
-        this.host = host;
+        this.network = network;
+        this.replication = replication;
         this.verifyTask = new BackgroundFileTask(lanes.lanes(), lanes.loop());
     }
 
@@ -109,12 +118,8 @@ public final class SnapshotSender {
         if (existing != null && existing.to.equals(to) && !isBefore(existing.snapshot, firstIndex)) {
             existing.connected = true;
             existing.progressNanos = now;
-            Snapshot snapshot = existing.snapshot;
-            if (snapshot != null && existing.acked == snapshot.length()) {
-                existing.acked = 0; // the follower failed to install it
-            }
-            existing.sent = existing.acked;
-            existing.estimate = new ProgressEstimate(existing.acked, now);
+            boolean installFailed = existing.snapshot != null && existing.acked == existing.snapshot.length();
+            existing.seek(installFailed ? 0 : existing.acked, now);
             sendNext(existing, now);
             return;
         }
@@ -158,30 +163,25 @@ public final class SnapshotSender {
         }
         transfer.snapshot = snapshot;
         transfer.progressNanos = lanes.nanoTime();
-        transfer.sent = 0;
-        transfer.acked = 0;
-        transfer.estimate = new ProgressEstimate(0, transfer.progressNanos);
+        transfer.seek(0, transfer.progressNanos);
         LOG.info("state=sending_snapshot to={} index={} bytes={}", transfer.to, snapshot.index(), snapshot.length());
-        host.pinned(transfer.to, snapshot.index());
+        retainLog(transfer, snapshot.index());
         sendNext(transfer, lanes.nanoTime());
     }
 
     public void acked(Member from, SnapshotAck ack, long now) {
-        Transfer transfer = transfers.get(from.node());
+        Transfer transfer = transferTo(from);
         Snapshot snapshot = transfer == null ? null : transfer.snapshot;
         if (transfer == null
                 || snapshot == null
-                || !transfer.to.equals(from)
                 || ack.epoch() != epoch
                 || !ack.snapshot().equals(position(snapshot))) {
             return;
         }
         if (ack.outcome() == SnapshotAck.Outcome.DAMAGED) {
             verify(transfer, snapshot);
-            pause(transfer, now);
-            return;
         }
-        if (ack.outcome() == SnapshotAck.Outcome.FAILED) {
+        if (ack.outcome() != SnapshotAck.Outcome.WANTED) {
             pause(transfer, now);
             return;
         }
@@ -193,13 +193,12 @@ public final class SnapshotSender {
             transfer.sentNanos = now;
         }
         if (ack.position() > transfer.acked) {
-            host.progressed(from, ack.position() - transfer.acked);
+            replication.accept(new ReplicationEvent.SnapshotProgressed(from, ack.position() - transfer.acked));
         }
         boolean within = ack.position() >= transfer.acked && ack.position() <= transfer.sent;
         transfer.acked = ack.position();
         if (!within) { // the follower restarted, or is further ahead than assumed
-            transfer.sent = ack.position();
-            transfer.estimate = new ProgressEstimate(ack.position(), now);
+            transfer.seek(ack.position(), now);
         }
         sendNext(transfer, now);
     }
@@ -210,7 +209,7 @@ public final class SnapshotSender {
             return; // already verified, so the follower's disk is at fault
         }
         transfer.snapshot = null; // the files stay pinned until verification ends
-        host.pinned(transfer.to, 0);
+        retainLog(transfer, 0);
         CompletableFuture<Snapshot> result = new CompletableFuture<>();
         result.whenComplete((verifiedSnapshot, failure) -> {
             if (!lanes.loop().execute(() -> verified(snapshot, failure))) {
@@ -249,8 +248,8 @@ public final class SnapshotSender {
     }
 
     public void disconnected(Member peer, long now) {
-        Transfer transfer = transfers.get(peer.node());
-        if (transfer != null && transfer.to.equals(peer)) {
+        Transfer transfer = transferTo(peer);
+        if (transfer != null) {
             transfer.connected = false;
             transfer.progressNanos = now;
         }
@@ -258,8 +257,8 @@ public final class SnapshotSender {
 
     /** The follower can be replicated from the log again. */
     public void done(Member to) {
-        Transfer transfer = transfers.get(to.node());
-        if (transfer != null && transfer.to.equals(to)) {
+        Transfer transfer = transferTo(to);
+        if (transfer != null) {
             LOG.info("state=snapshot_taken by={}", to);
             drop(transfer);
         }
@@ -269,7 +268,7 @@ public final class SnapshotSender {
         if (transfers.isEmpty()) {
             return;
         }
-        for (Transfer transfer : transfers.values().toArray(new Transfer[0])) {
+        for (Transfer transfer : List.copyOf(transfers.values())) {
             if (transfer.paused) {
                 if (transfer.backoff.isDue(now)) {
                     transfer.paused = false;
@@ -323,32 +322,31 @@ public final class SnapshotSender {
     public void stop() {
         closed = true;
         verifyTask.close();
-        for (Transfer transfer : transfers.values()) {
-            close(transfer);
-        }
+        transfers.values().forEach(this::close);
         transfers.clear();
     }
 
     /** Describes the current transfers; empty if there are none. */
     public String describe() {
-        StringBuilder note = new StringBuilder();
+        List<String> notes = new ArrayList<>();
         for (Transfer transfer : transfers.values()) {
             Snapshot snapshot = transfer.snapshot;
             if (snapshot != null) {
-                note.append(note.isEmpty() ? "" : "; ")
-                        .append("sending a snapshot at ")
-                        .append(position(snapshot))
-                        .append(" to ")
-                        .append(transfer.to.node())
-                        .append(", ")
-                        .append(transfer.acked >> 20)
-                        .append(" of ")
-                        .append(snapshot.length() >> 20)
-                        .append(" MiB")
-                        .append(transfer.estimate.remaining(transfer.acked, snapshot.length(), lanes.nanoTime()));
+                notes.add("sending a snapshot at " + position(snapshot) + " to " + transfer.to.node() + ", "
+                        + transfer.estimate.describeBytes(transfer.acked, snapshot.length(), lanes.nanoTime()));
             }
         }
-        return note.toString();
+        return String.join("; ", notes);
+    }
+
+    /** Retains the log after the index for the follower; 0 releases it. */
+    private void retainLog(Transfer transfer, long index) {
+        replication.accept(new ReplicationEvent.SnapshotPinned(transfer.to, index));
+    }
+
+    private @Nullable Transfer transferTo(Member follower) {
+        Transfer transfer = transfers.get(follower.node());
+        return transfer != null && transfer.to.equals(follower) ? transfer : null;
     }
 
     private void drop(Transfer transfer) {
@@ -359,7 +357,7 @@ public final class SnapshotSender {
     private void release(Transfer transfer) {
         if (transfer.snapshot != null) {
             close(transfer);
-            host.pinned(transfer.to, 0);
+            retainLog(transfer, 0);
         }
     }
 
@@ -410,7 +408,7 @@ public final class SnapshotSender {
         long now = lanes.nanoTime();
         if (transfer.sent == position) {
             rateLimiter.record(bytes.length, now);
-            host.send(
+            network.accept(
                     transfer.to.node(),
                     new SnapshotChunk(epoch, position(snapshot), snapshot.checkpointLength(), position, bytes));
             transfer.sent += bytes.length;

@@ -16,11 +16,16 @@ final class QueueRates {
      * @param offered elements offered
      * @param taken elements polled or acknowledged
      */
-    record Rate(double offered, double taken) {
-        static final Rate NONE = new Rate(0, 0);
-    }
+    record Rate(double offered, double taken) {}
 
-    private record Sample(long nanos, long offered, long taken) {}
+    private record Sample(long nanos, long offered, long taken) {
+        Rate rateUntil(Sample later) {
+            double seconds = (later.nanos - nanos) / (double) SECOND;
+            return seconds <= 0
+                    ? new Rate(0, 0)
+                    : new Rate((later.offered - offered) / seconds, (later.taken - taken) / seconds);
+        }
+    }
 
     /** Samples per queue, oldest first, at least one second apart. */
     private final Map<String, ArrayDeque<Sample>> samples = new HashMap<>();
@@ -32,26 +37,18 @@ final class QueueRates {
         Sample last = history.peekLast();
         if (last != null && (offered < last.offered || taken < last.taken)) {
             history.clear(); // the queue was deleted and recreated
-            last = null;
         }
-        if (last == null || nowNanos - last.nanos >= SECOND) {
+        if (history.isEmpty() || nowNanos - history.getLast().nanos >= SECOND) {
             history.add(now);
         }
         while (history.size() > 1 && nowNanos - history.getFirst().nanos > WINDOW) {
             history.remove();
         }
-        return rate(history.getFirst(), now);
+        return history.getFirst().rateUntil(now);
     }
 
     /** Discards the samples of all other queues. */
     void retain(Set<String> queues) {
         samples.keySet().retainAll(queues);
-    }
-
-    private static Rate rate(Sample first, Sample now) {
-        double seconds = (now.nanos - first.nanos) / (double) SECOND;
-        return seconds <= 0
-                ? Rate.NONE
-                : new Rate((now.offered - first.offered) / seconds, (now.taken - first.taken) / seconds);
     }
 }

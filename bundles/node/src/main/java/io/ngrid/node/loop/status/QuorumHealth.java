@@ -21,7 +21,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
         UNREACHABLE(" is unreachable", " are unreachable"),
         NEW_DISK(" is a learner with a new disk", " are learners with new disks"),
         DEGRADED(" is degraded", " are degraded"),
-        WEAK_DISK(" has a full or slow disk", " have full or slow disks"),
+        IMPAIRED_DISK(" has a full or slow disk", " have full or slow disks"),
         HEALTHY("", "");
 
         final String singular;
@@ -55,12 +55,11 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     /** Names the voters that are not healthy, and the consequence; empty if there are none. */
     String describe() {
         List<String> problems = new ArrayList<>();
-        for (Condition condition :
-                List.of(Condition.UNREACHABLE, Condition.NEW_DISK, Condition.DEGRADED, Condition.WEAK_DISK)) {
+        for (Condition condition : Condition.values()) {
             List<Member> voters = configuration.allVoters().stream()
                     .filter(voter -> condition(voter) == condition)
                     .toList();
-            if (!voters.isEmpty()) {
+            if (condition != Condition.HEALTHY && !voters.isEmpty()) {
                 problems.add(voters.stream().map(voter -> voter.node().value()).collect(Collectors.joining(", "))
                         + (voters.size() == 1 ? condition.singular : condition.plural));
             }
@@ -89,7 +88,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     }
 
     private int available(VoterSet voters) {
-        return count(voters, Set.of(Condition.HEALTHY, Condition.WEAK_DISK));
+        return count(voters, Set.of(Condition.HEALTHY, Condition.IMPAIRED_DISK));
     }
 
     private static int needed(VoterSet voters) {
@@ -112,7 +111,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
         }
         return switch (disk) {
             case DAMAGED -> Condition.DEGRADED;
-            case FULL, SLOW, FULL_OR_SLOW -> Condition.WEAK_DISK;
+            case FULL, SLOW, FULL_OR_SLOW -> Condition.IMPAIRED_DISK;
             case FINE, UNKNOWN -> Condition.HEALTHY;
         };
     }

@@ -11,11 +11,9 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
@@ -43,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatusBuilder {
     private static final long BUSY_INTERVAL_NANOS = 150_000_000L;
-    private static final long IDLE_INTERVAL_NANOS =
-            800_000_000L; // below the maximum, so that a heartbeat tick triggers it
+    /** Below the maximum, so that a heartbeat tick triggers it. */
+    private static final long IDLE_INTERVAL_NANOS = 800_000_000L;
+
     private static final long MAX_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
@@ -153,22 +152,20 @@ public final class StatusBuilder {
             @Nullable ReplicatedGroup group,
             List<PeerStatus> links,
             @Nullable ClientProxy proxy,
-            @Nullable GridState state) {
+            @Nullable GridState applied) {
+        GridState state = applied == null ? GridState.EMPTY : applied;
         builtNanos = now;
-        minIntervalNanos = state == null
-                ? 0
-                : INTERVAL_PER_STRUCTURE_NANOS
-                        * (state.queues().size() + state.maps().size());
+        minIntervalNanos = INTERVAL_PER_STRUCTURE_NANOS
+                * (state.queues().size() + state.maps().size());
         lastState = nodeState;
-        lastApplied = state;
+        lastApplied = applied;
         lastLogEnd = logEnd(group);
         lastLeader = group == null ? null : group.leader();
         ElectionView election = group == null ? null : group.electionView();
-        ReplicationView replication = group == null ? null : group.replicationView();
-        Configuration configuration = replication == null ? null : replication.configuration();
+        Configuration configuration = group == null ? null : group.configuration();
         ChangeLog log = group == null ? null : group.log();
         LeaderRequests leadership = group == null ? null : group.leadership();
-        ChangeLog.FlushStats figures = log == null ? new ChangeLog.FlushStats(0, 0, 0, 0, 0) : log.flushStats();
+        ChangeLog.FlushStats flushes = log == null ? new ChangeLog.FlushStats(0, 0, 0, 0, 0) : log.flushStats();
         Heartbeat leaderHeartbeat = peers.lastHeartbeat(lastLeader);
         long leaderLastIndex =
                 leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
@@ -201,29 +198,23 @@ public final class StatusBuilder {
                                 health,
                                 writesAllowed,
                                 inService ? warning.text(self, health.configuration(), now) : ""),
-                log == null || replication == null
+                group == null
                         ? new NodeStatus.LogView(0, 0, 0, 0, 0, 0)
-                        : new NodeStatus.LogView(
-                                log.firstIndex(),
-                                log.last().index(),
-                                log.flushedIndex(),
-                                replication.commitIndex(),
-                                replication.releaseIndex(),
-                                Math.max(0, leaderLastIndex - log.flushedIndex())),
+                        : logView(group.log(), group.replicationView(), leaderLastIndex),
                 new NodeStatus.AppliedView(
-                        state == null ? 0 : state.appliedIndex(),
+                        state.appliedIndex(),
                         group == null ? 0 : group.store().checkpoints().index(),
                         group == null ? 0 : group.agreement().agreedIndex(),
-                        state == null ? "" : new StateHash(state.appliedIndex(), state.hash()).text(),
-                        state == null ? 0 : state.mapsMemory(),
+                        applied == null ? "" : new StateHash(state.appliedIndex(), state.hash()).text(),
+                        state.mapsMemory(),
                         config.mapsMemoryMax()),
                 new NodeStatus.DiskView(
                         group == null ? 0 : group.store().diskBytes(),
                         disk(nodeState, group),
                         group == null ? "" : group.statusNote(leaderLastIndex, now),
-                        figures.forces(),
-                        figures.lastForceNanos() / 1_000,
-                        figures.maxForceNanos() / 1_000),
+                        flushes.forces(),
+                        flushes.lastForceNanos() / 1_000,
+                        flushes.maxForceNanos() / 1_000),
                 new NodeStatus.ActivityView(
                         election == null ? 0 : election.elections(),
                         election == null ? 0 : election.leaderChanges(),
@@ -231,12 +222,22 @@ public final class StatusBuilder {
                         leadership == null ? 0 : leadership.pending(),
                         (now - startedNanos) / 1_000_000,
                         failedHandshakes.getAsLong()),
-                state == null ? FeatureLevel.FIRST : state.level(),
+                state.level(),
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
-                group == null || state == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
-                state == null ? List.of() : maps(state),
+                group == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
+                maps(state),
                 group == null ? Duration.ZERO : group.downtimeMax(),
                 identity.version());
+    }
+
+    private static NodeStatus.LogView logView(ChangeLog log, ReplicationView replication, long leaderLastIndex) {
+        return new NodeStatus.LogView(
+                log.firstIndex(),
+                log.last().index(),
+                log.flushedIndex(),
+                replication.commitIndex(),
+                replication.releaseIndex(),
+                Math.max(0, leaderLastIndex - log.flushedIndex()));
     }
 
     private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, long now) {
@@ -248,7 +249,7 @@ public final class StatusBuilder {
         if (group.agreement().division().isPresent()) { // every voter is degraded, which heartbeats do not show [R6]
             disks.replaceAll((member, disk) -> DiskHealth.DAMAGED);
         }
-        return new QuorumHealth(group.replicationView().configuration(), disks);
+        return new QuorumHealth(group.configuration(), disks);
     }
 
     private static NodeStatus.QuorumView quorums(QuorumHealth health, boolean writesAllowed, String warning) {
@@ -322,20 +323,21 @@ public final class StatusBuilder {
     }
 
     private static List<NodeStatus.MapView> maps(GridState state) {
-        List<NodeStatus.MapView> views = new ArrayList<>();
-        for (MapState map : state.maps().values()) {
-            MapSettings settings = map.settings();
-            views.add(new NodeStatus.MapView(
-                    settings.name(),
-                    settings.keyCodec(),
-                    settings.keyClasses(),
-                    settings.valueCodec(),
-                    settings.valueClasses(),
-                    map.size(),
-                    map.bytes(),
-                    map.puts(),
-                    map.removes()));
-        }
-        return views;
+        return state.maps()
+                .values()
+                .map(map -> {
+                    MapSettings settings = map.settings();
+                    return new NodeStatus.MapView(
+                            settings.name(),
+                            settings.keyCodec(),
+                            settings.keyClasses(),
+                            settings.valueCodec(),
+                            settings.valueClasses(),
+                            map.size(),
+                            map.bytes(),
+                            map.puts(),
+                            map.removes());
+                })
+                .toJavaList();
     }
 }

@@ -6,7 +6,6 @@ import io.ngrid.api.NodeId;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.loop.GroupBootstrap;
 import io.ngrid.node.loop.apply.Applier;
-import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.LeaderRequests;
@@ -79,7 +78,7 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
         GroupBootstrap start = GroupBootstrap.fresh(storage.form(formation, voters.cluster()), voters);
         log = start.group().log();
         Lanes manualLanes = new ManualLanes();
-        ManualLane loop = (ManualLane) manualLanes.start("loop", at -> Long.MAX_VALUE, this::failed);
+        ManualLane loop = (ManualLane) manualLanes.start("loop", at -> Long.MAX_VALUE, this::handleFailure);
         loop.direct = true;
         group = new ReplicatedGroup(
                 self,
@@ -87,7 +86,8 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
                 new CoreElectionFactory().create(start.electionOptions(self, config), new Random(1), now),
                 new CoreReplicationFactory().create(start.replicationOptions(self, config), log, now),
                 GridState.EMPTY,
-                GroupLanes.on(loop, manualLanes, this::failed),
+                loop,
+                manualLanes,
                 config,
                 this,
                 this,
@@ -98,7 +98,8 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
         group.connected(three, now);
     }
 
-    private void failed(Throwable e) {
+    @Override
+    public void handleFailure(Throwable e) {
         failures.add(e);
         group.degrade(now); // as the engine does
     }

@@ -30,9 +30,9 @@ class QuorumLossAnalyzerTest {
     private final Configuration configuration = new Configuration(new ClusterId(new UUID(1, 1)), voters, 0);
     private final Connections connections = new Connections();
     private final PeerTracker peers = new PeerTracker();
-    private final QuorumLossAnalyzer analyzer = new QuorumLossAnalyzer(peers, TIMEOUT, 0);
+    private final QuorumLossAnalyzer analyzer = new QuorumLossAnalyzer(peers, connections, TIMEOUT, 0);
 
-    private void heartbeat(int number, LogPosition last, @Nullable String leader, boolean isFit) {
+    private void heartbeat(int number, LogPosition last, @Nullable String leader, boolean healthy) {
         Member from = voters.get(number - 1);
         connections.connected(from);
         NodeId leaderId = leader == null ? null : new NodeId(leader);
@@ -48,7 +48,7 @@ class QuorumLossAnalyzerTest {
                         List.of(),
                         leaderId == null,
                         false,
-                        isFit,
+                        healthy,
                         false,
                         1,
                         0,
@@ -61,9 +61,7 @@ class QuorumLossAnalyzerTest {
     private QuorumLossAnalyzer.Analysis analyze(boolean isHealthy, long now) {
         LogPosition last = new LogPosition(4, 20);
         return analyzer.analyze(
-                new QuorumLossAnalyzer.LocalNode(voters.get(0), configuration, last, 5, null, isHealthy),
-                connections,
-                now);
+                new QuorumLossAnalyzer.LocalNode(voters.get(0), configuration, last, 5, null, isHealthy), now);
     }
 
     @Test

@@ -22,7 +22,7 @@ class UpgradeCoordinatorTest {
     private final Member three = LeaderScript.member(3);
     private final Configuration voters = new Configuration(new ClusterId(new UUID(1, 1)), List.of(one, two, three), 0);
     private final Connections connections = new Connections();
-    private final UpgradeCoordinator upgrades = new UpgradeCoordinator(three.node(), 1, SETTLE, 0);
+    private final UpgradeCoordinator upgrades = new UpgradeCoordinator(three.node(), 1, SETTLE, connections, 0);
 
     private void connect(Member member, int knownLevel, long now) {
         connections.connected(member);
@@ -36,13 +36,13 @@ class UpgradeCoordinatorTest {
         connect(one, 0, 0);
         connect(two, 1, 0);
         assertThat(upgrades.commonLevel(voters)).isZero();
-        assertThat(upgrades.blockers(voters, connections)).isEqualTo("node-1 supports level 0: upgrade it");
+        assertThat(upgrades.blockers(voters)).isEqualTo("node-1 supports level 0: upgrade it");
 
         connect(one, 1, 5_000);
         assertThat(upgrades.commonLevel(voters)).isEqualTo(1);
-        assertThat(upgrades.blockers(voters, connections)).isEmpty();
-        assertThat(upgrades.isSettled(voters, connections, 5_000 + SETTLE - 1)).isFalse();
-        assertThat(upgrades.isSettled(voters, connections, 5_000 + SETTLE)).isTrue();
+        assertThat(upgrades.blockers(voters)).isEmpty();
+        assertThat(upgrades.isSettled(voters, 5_000 + SETTLE - 1)).isFalse();
+        assertThat(upgrades.isSettled(voters, 5_000 + SETTLE)).isTrue();
     }
 
     @Test
@@ -50,11 +50,11 @@ class UpgradeCoordinatorTest {
         connect(one, 1, 0);
         connect(two, 1, 0);
         connections.disconnected(one);
-        assertThat(upgrades.isSettled(voters, connections, 9_000)).isFalse();
-        assertThat(upgrades.blockers(voters, connections)).isEqualTo("node-1 is unreachable");
+        assertThat(upgrades.isSettled(voters, 9_000)).isFalse();
+        assertThat(upgrades.blockers(voters)).isEqualTo("node-1 is unreachable");
 
         connect(one, 1, 9_000);
-        assertThat(upgrades.isSettled(voters, connections, 9_000)).isTrue();
+        assertThat(upgrades.isSettled(voters, 9_000)).isTrue();
     }
 
     @Test
@@ -64,7 +64,7 @@ class UpgradeCoordinatorTest {
         connect(one, 0, 9_000);
         assertThat(upgrades.commonLevel(voters)).isZero();
         connect(one, 1, 9_500);
-        assertThat(upgrades.isSettled(voters, connections, 9_600)).isFalse();
+        assertThat(upgrades.isSettled(voters, 9_600)).isFalse();
     }
 
     @Test
@@ -78,10 +78,10 @@ class UpgradeCoordinatorTest {
     @Test
     void reportsOlderPeerOnlyWhileConnected() {
         connect(one, 0, 0);
-        assertThat(upgrades.hasPeerBelow(0, connections)).isFalse();
-        assertThat(upgrades.hasPeerBelow(1, connections)).isTrue();
+        assertThat(upgrades.hasPeerBelow(0)).isFalse();
+        assertThat(upgrades.hasPeerBelow(1)).isTrue();
         connections.disconnected(one);
-        assertThat(upgrades.hasPeerBelow(1, connections)).isFalse();
+        assertThat(upgrades.hasPeerBelow(1)).isFalse();
     }
 
     @Test

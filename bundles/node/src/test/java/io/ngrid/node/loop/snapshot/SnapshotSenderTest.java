@@ -12,7 +12,6 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.SnapshotAck;
-import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.testkit.Timeouts;
@@ -34,7 +33,13 @@ class SnapshotSenderTest {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final GroupLanes lanes = lanes();
     private final SnapshotSender sender = new SnapshotSender(
-            2, checkpoints(), lanes, TIMEOUT.toNanos(), new RateLimiter(0, System.nanoTime()), new RecordingHost());
+            2,
+            checkpoints(),
+            lanes,
+            TIMEOUT.toNanos(),
+            new RateLimiter(0, System.nanoTime()),
+            (to, chunk) -> sent.countDown(),
+            event -> {});
 
     /** A snapshot whose verification never finishes. */
     private final class EndlessSnapshot implements Snapshot {
@@ -76,19 +81,6 @@ class SnapshotSenderTest {
         public void close() {
             closed.complete(null);
         }
-    }
-
-    private final class RecordingHost implements SnapshotSender.Host {
-        @Override
-        public void send(NodeId to, SnapshotChunk chunk) {
-            sent.countDown();
-        }
-
-        @Override
-        public void pinned(Member to, long index) {}
-
-        @Override
-        public void progressed(Member to, long bytes) {}
     }
 
     private static GroupLanes lanes() {
