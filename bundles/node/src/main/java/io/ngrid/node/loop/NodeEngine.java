@@ -72,7 +72,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             throw e;
         }
         node = new NodeContext(config, dependencies, loop, () -> callback.execute(listener));
-        removedPeers = new RemovedPeers(node, config.electionTimeout().toNanos());
+        removedPeers = new RemovedPeers(node);
         supervisor = new GroupSupervisor(node);
         operations = new NodeOperations(node, supervisor);
     }
@@ -99,9 +99,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 release();
                 supervisor.lifecycle.close("could not start: " + e.getMessage());
             }
-            if (storageOpened) {
-                supervisor.publishStatus(node.now());
-            }
+            publishStatus();
             done.accept(failure);
         });
     }
@@ -142,9 +140,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         } finally {
             try {
                 release();
-                if (storageOpened) {
-                    supervisor.publishStatus(node.now());
-                }
+                publishStatus();
             } finally {
                 released.complete(null);
             }
@@ -164,6 +160,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 drained.countDown();
             }
         });
+    }
+
+    private void publishStatus() {
+        if (storageOpened) {
+            supervisor.publishStatus(node.now());
+        }
     }
 
     private void release() {

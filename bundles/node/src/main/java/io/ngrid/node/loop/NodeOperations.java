@@ -77,18 +77,16 @@ public final class NodeOperations {
      * @return the earliest remaining deadline
      */
     long tick(long appliedIndex, long now) {
-        if (statusRequests.isEmpty()) {
-            return Long.MAX_VALUE;
+        long next = Long.MAX_VALUE;
+        for (StatusRequest request : List.copyOf(statusRequests)) {
+            if (request.index <= appliedIndex || request.deadlineNanos - now <= 0) {
+                statusRequests.remove(request);
+                request.result.complete(supervisor.publishStatus(node.now()));
+            } else {
+                next = Math.min(next, request.deadlineNanos);
+            }
         }
-        List<StatusRequest> due = statusRequests.stream()
-                .filter(request -> request.index <= appliedIndex || request.deadlineNanos - now <= 0)
-                .toList();
-        statusRequests.removeAll(due);
-        due.forEach(request -> request.result.complete(supervisor.publishStatus(node.now())));
-        return statusRequests.stream()
-                .mapToLong(StatusRequest::deadlineNanos)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        return next;
     }
 
     /** Runs an operation on the event loop. An {@link IllegalStateException} that it throws fails the future. */

@@ -8,17 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disconnects removed nodes; their next handshake is refused [M5]. A grace period lets them receive the responses to
+ * Disconnects removed nodes; their next handshake is refused [M5]. A grace period of one election timeout lets them receive the responses to
  * their last writes. Event loop only.
  */
 final class RemovedPeers {
     private final NodeContext node;
-    private final long graceNanos;
+
     private final Map<Member, Long> deadlines = new HashMap<>();
 
-    RemovedPeers(NodeContext node, long graceNanos) {
+    RemovedPeers(NodeContext node) {
         this.node = node;
-        this.graceNanos = graceNanos;
     }
 
     /**
@@ -30,7 +29,11 @@ final class RemovedPeers {
         for (Member member : removed) {
             if (!node.connections.isConnected(member) || member.node().equals(leader)) {
                 deadlines.remove(member);
-            } else if (now - deadlines.computeIfAbsent(member, first -> now + graceNanos) >= 0) {
+            } else if (now
+                            - deadlines.computeIfAbsent(
+                                    member,
+                                    first -> now + node.config.electionTimeout().toNanos())
+                    >= 0) {
                 node.disconnect(member);
             }
         }

@@ -30,10 +30,9 @@ final class CatchUpTracker {
         if (lastIndex >= leaderLastIndex) {
             estimate = null;
         }
-        ProgressEstimate current = estimate;
-        return current == null || !current.isReportable(now)
+        return estimate == null || !estimate.isReportable(now)
                 ? ""
                 : "catching up with " + currentLeader + ": " + lastIndex + " of " + leaderLastIndex + " entries"
-                        + current.remaining(lastIndex, leaderLastIndex, now);
+                        + estimate.remaining(lastIndex, leaderLastIndex, now);
     }
 }

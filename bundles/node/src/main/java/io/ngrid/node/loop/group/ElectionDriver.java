@@ -17,7 +17,6 @@ import io.ngrid.spi.message.Message;
 import io.ngrid.spi.replication.ReplicationEvent;
 import io.ngrid.spi.storage.ChangeLog;
 import java.util.List;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ final class ElectionDriver {
     private final GroupState state;
     private final ReplicationDriver replication;
     private final Timekeeper time;
-    private final LongFunction<LeaderRole> leaderRoles;
+
     private final VoteWriter votes;
     private final ChangeLog log;
 
@@ -44,18 +43,13 @@ final class ElectionDriver {
     private boolean resigned;
 
     ElectionDriver(
-            Election core,
-            GroupContext context,
-            GroupState state,
-            ReplicationDriver replication,
-            Timekeeper time,
-            LongFunction<LeaderRole> leaderRoles) {
+            Election core, GroupContext context, GroupState state, ReplicationDriver replication, Timekeeper time) {
         this.core = core;
         this.context = context;
         this.state = state;
         this.replication = replication;
         this.time = time;
-        this.leaderRoles = leaderRoles;
+
         this.votes = context.votes();
         this.log = context.store().log();
     }
@@ -175,7 +169,7 @@ final class ElectionDriver {
             send(send.to(), send.message());
         } else if (effect instanceof ElectionEffect.Lead lead) {
             changeLeader(lead.epoch(), context.self().node());
-            state.role = leaderRoles.apply(lead.epoch());
+            state.role = new LeaderRole(lead.epoch(), context, this, replication, time, state.now);
             replication.handle(time.lead(lead.epoch(), state.now));
         } else if (effect instanceof ElectionEffect.Follow follow) {
             changeLeader(follow.epoch(), follow.leader());

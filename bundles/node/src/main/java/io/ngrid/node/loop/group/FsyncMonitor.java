@@ -20,7 +20,7 @@ final class FsyncMonitor {
     private final NodeId self;
     private final long timeoutNanos;
     private final long slowNanos;
-    private final long hungNanos;
+
     private int slowWrites;
     private long slowWritesNanos;
     private boolean timing;
@@ -33,7 +33,6 @@ final class FsyncMonitor {
         this.self = self;
         timeoutNanos = electionTimeoutNanos;
         slowNanos = electionTimeoutNanos / 5;
-        hungNanos = 2 * electionTimeoutNanos;
     }
 
     void staged(long writeTicket, long nowNanos) {
@@ -60,7 +59,7 @@ final class FsyncMonitor {
 
     /** Whether a write has been in flight for so long that it may never complete. */
     boolean isHung(long nowNanos) {
-        return timing && nowNanos - startNanos >= hungNanos;
+        return timing && nowNanos - startNanos >= 2 * timeoutNanos;
     }
 
     /** True after eight consecutive slow writes, or at least three that together exceed eight times the threshold. */

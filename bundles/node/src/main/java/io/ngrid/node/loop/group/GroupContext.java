@@ -1,8 +1,11 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NGridConfig;
+import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
+import io.ngrid.node.loop.leader.ElementReader;
+import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.Group;
 
@@ -19,4 +22,8 @@ record GroupContext(
         GroupHost host,
         VoteWriter votes,
         RollbackDetector rollbacks,
-        StateAgreement agreement) {}
+        StateAgreement agreement,
+        ApplyScheduler applier,
+        FsyncMonitor fsyncs,
+        ElementReader reader,
+        LeaderRequests.Out clients) {}

@@ -1,13 +1,16 @@
 package io.ngrid.node.loop.group;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
+import io.ngrid.spi.message.Message;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import java.util.List;
 
 /** Callbacks from a {@link ReplicatedGroup} to its node. They run on the event loop unless stated otherwise. */
-public interface GroupHost extends RollbackDetector.Host, FollowerResponder.LocalCalls {
+public interface GroupHost extends FollowerResponder.LocalCalls {
+    void send(NodeId to, Message message);
     /** A task on one of the group's lanes failed. */
     void handleFailure(Throwable failure);
 
@@ -25,6 +28,9 @@ public interface GroupHost extends RollbackDetector.Host, FollowerResponder.Loca
 
     /** A requested leadership transfer failed [E6]. */
     void transferFailed(String reason);
+
+    /** This node's storage was rolled back: the node must stop responding and refill from its peers [M8]. */
+    void rollbackDetected(String reason);
 
     /** The leader requires discarding entries that may exist only in this node's log [M8]. */
     void truncationVetoed(String reason);

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.Member;
 import org.jspecify.annotations.Nullable;
 
 /** This node's current role in its group, shared by the election and replication drivers. Event loop only. */
@@ -28,6 +29,13 @@ final class GroupState {
         this.commitIndex = commitIndex;
         this.epoch = epoch;
         this.now = now;
+    }
+
+    /** On the leader, any message from a node shows that its sessions are alive. */
+    void recordContact(Member from) {
+        if (role != null) {
+            role.requests.recordContact(from, now);
+        }
     }
 
     void stepDown() {

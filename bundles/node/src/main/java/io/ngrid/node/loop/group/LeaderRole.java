@@ -3,12 +3,10 @@ package io.ngrid.node.loop.group;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.RateLimiter;
-import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.LeaderSessions;
 import io.ngrid.node.loop.leader.RequestLimiter;
 import io.ngrid.node.loop.snapshot.SnapshotSender;
-import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.Member;
@@ -39,9 +37,6 @@ final class LeaderRole implements LeaderRequests.Log {
             ElectionDriver election,
             ReplicationDriver replication,
             Timekeeper time,
-            GridState state,
-            LeaderRequests.Out clients,
-            ElementReader reader,
             long now) {
         this.context = context;
         this.election = election;
@@ -63,10 +58,10 @@ final class LeaderRole implements LeaderRequests.Log {
                 new LeaderSessions(context.self(), config.sessionTimeout().toNanos(), now),
                 RequestLimiter.withDefaults(),
                 new MemoryLimits(config.mapsMemoryMax()),
-                state,
+                context.applier().state(),
                 this,
-                clients,
-                reader);
+                context.clients(),
+                context.reader());
     }
 
     void disconnected(Member peer, long now) {

@@ -69,9 +69,7 @@ final class MessageRouter {
     }
 
     private void route(Member from, Message message) {
-        if (state.role != null) {
-            state.role.requests.recordContact(from, state.now);
-        }
+        state.recordContact(from);
         if (message instanceof ReplicationRequest request) {
             if (request.epoch() >= state.epoch) {
                 election.handle(new ElectionEvent.LeaderSeen(from, request.epoch()));

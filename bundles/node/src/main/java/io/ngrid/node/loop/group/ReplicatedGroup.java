@@ -62,7 +62,7 @@ public final class ReplicatedGroup {
     private final StateAgreement agreement;
     private final RollbackDetector rollbacks;
     private final Timekeeper time;
-    private final GroupContext context;
+
     private final ReplicationDriver replication;
     private final ElectionDriver election;
     private final MessageRouter router;
@@ -110,26 +110,24 @@ public final class ReplicatedGroup {
         votes = new VoteWriter(store.votes(), lanes, timeoutNanos, this::votePersisted);
         agreement = new StateAgreement(
                 self, configuration, new StateHash(initial.appliedIndex(), initial.hash()), timeoutNanos, now);
+        GroupContext context;
         try {
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
-            context = new GroupContext(self, config, store, lanes, host, votes, rollbacks, agreement);
-            time = new Timekeeper(context, state, replicationCore, applier::state, timeOptions);
+            context = new GroupContext(
+                    self, config, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, clients);
+            time = new Timekeeper(context, state, replicationCore, timeOptions);
             host.configured(configuration);
         } catch (RuntimeException e) {
             lanes.stop();
             throw e;
         }
-        replication = new ReplicationDriver(replicationCore, context, state, applier, fsyncs, this::elect);
-        election = new ElectionDriver(electionCore, context, state, replication, time, this::newLeaderRole);
+        replication = new ReplicationDriver(replicationCore, context, state, this::elect);
+        election = new ElectionDriver(electionCore, context, state, replication, time);
         router = new MessageRouter(context, state, election, replication, time, snapshots, this::compareStates);
     }
 
     private void elect(ElectionEvent event) {
         election.handle(event);
-    }
-
-    private LeaderRole newLeaderRole(long epoch) {
-        return new LeaderRole(epoch, context, election, replication, time, state(), clients, reader, state.now);
     }
 
     // ---- inputs
@@ -168,9 +166,7 @@ public final class ReplicatedGroup {
     /** Handles a client request that a proxy sent to this node as the leader. */
     public void request(Member from, Request request, long now) {
         state.now = now;
-        if (state.role != null) {
-            state.role.requests.recordContact(from, now);
-        }
+        state.recordContact(from);
         // A removed node is rejected even before it has applied its removal [M5].
         if (state.role != null && !replication.isRemoved(from)) {
             state.role.requests.request(from, request, state.now);
@@ -250,10 +246,10 @@ public final class ReplicatedGroup {
         }
         election.reportDisk(full.isPresent() || storage.isImpaired() || hung, hung);
         rollbacks.tick(state().configuration(), state.now);
-        if (!state.degraded && rollbacks.lacksHistory(state().configuration())) {
-            election.persist(store.votes().read());
-        }
         if (!state.degraded) {
+            if (rollbacks.lacksHistory(state().configuration())) {
+                election.persist(store.votes().read());
+            }
             time.tick(state.now);
         }
         checkpointer.tick(state(), state.releaseIndex, full.isPresent(), state.now);
@@ -263,11 +259,8 @@ public final class ReplicatedGroup {
 
     /** Whether no write can complete, because every quorum includes this node and a shortage blocks its log [D3]. */
     private boolean isStalled() {
-        if (!log.isStalled()) {
-            return false;
-        }
         Quorums quorums = replication.configuration().quorums();
-        return Math.max(quorums.commit(), quorums.replication()) == quorums.voters();
+        return log.isStalled() && Math.max(quorums.commit(), quorums.replication()) == quorums.voters();
     }
 
     /** Compares this node's state with the other voters', and stops serving if they differ [R6]. */

@@ -2,7 +2,6 @@ package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.apply.Applier;
-import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -26,8 +25,7 @@ final class ReplicationDriver {
     final Replication core;
     private final GroupContext context;
     private final GroupState state;
-    private final ApplyScheduler applier;
-    private final FsyncMonitor fsyncs;
+
     private final Consumer<ElectionEvent> election;
     private final FollowerResponder responder;
     private final ChangeLog log;
@@ -36,18 +34,12 @@ final class ReplicationDriver {
 
     private long reportedDeadline = Long.MAX_VALUE;
 
-    ReplicationDriver(
-            Replication core,
-            GroupContext context,
-            GroupState state,
-            ApplyScheduler applier,
-            FsyncMonitor fsyncs,
-            Consumer<ElectionEvent> election) {
+    ReplicationDriver(Replication core, GroupContext context, GroupState state, Consumer<ElectionEvent> election) {
+
         this.core = core;
         this.context = context;
         this.state = state;
-        this.applier = applier;
-        this.fsyncs = fsyncs;
+
         this.election = election;
         this.responder = new FollowerResponder(context.host());
         this.log = context.store().log();
@@ -96,7 +88,7 @@ final class ReplicationDriver {
             return;
         }
         state.now = context.lanes().nanoTime();
-        fsyncs.flushed(ticket, state.now);
+        context.fsyncs().flushed(ticket, state.now);
         if (state.role != null) {
             context.rollbacks().acknowledged(log.flushedIndex());
         }
@@ -155,7 +147,7 @@ final class ReplicationDriver {
             context.host().send(send.to(), send.message());
         } else if (effect instanceof ReplicationEffect.Committed committed) {
             state.commitIndex = committed.index();
-            applier.committed(state.commitIndex);
+            context.applier().committed(state.commitIndex);
         } else if (effect instanceof ReplicationEffect.Answerable answerable) {
             if (state.role != null) {
                 state.role.requests.answerable(answerable.index());
@@ -189,7 +181,7 @@ final class ReplicationDriver {
             }
         }
         log.append(ticket, entries);
-        fsyncs.staged(ticket, state.now);
+        context.fsyncs().staged(ticket, state.now);
         context.lanes().writer().wake();
     }
 }

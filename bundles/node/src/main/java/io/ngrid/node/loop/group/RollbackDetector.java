@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,19 +41,11 @@ final class RollbackDetector {
     private static final long ANNOUNCE_INTERVAL_NANOS = 1_000_000_000L;
     private static final long SAVE_INTERVAL_NANOS = 10_000_000_000L;
 
-    /** Callbacks to the node. */
-    interface Host {
-        void send(NodeId to, Message message);
-
-        /** This node's storage was rolled back: the node must stop responding and refill from its peers. */
-        void rollbackDetected(String reason);
-    }
-
     private final Member self;
     private final Group store;
     private final boolean isDurable;
     private final LongSupplier random;
-    private final Host host;
+    private final GroupHost host;
     private final Lane checkpoint;
 
     /** The history that each storage last announced. */
@@ -80,7 +73,7 @@ final class RollbackDetector {
             Group store,
             Durability durability,
             LongSupplier random,
-            Host host,
+            GroupHost host,
             Lane checkpoint,
             long now) {
         this.checkpoint = checkpoint;
@@ -179,7 +172,7 @@ final class RollbackDetector {
             }
         }
         if (!wasRolledBack && (rolledBack || (!wasRejected && rejects(from)))) {
-            save(); // otherwise a crash before the periodic save would let the copy vote again
+            save(checkpoint::execute); // otherwise a crash before the periodic save would let the copy vote again
         }
     }
 
@@ -315,15 +308,15 @@ final class RollbackDetector {
             if (committed != null) {
                 retainVoters(committed.allVoters());
             }
-            save();
+            save(checkpoint::execute);
         }
     }
 
-    private void save() {
+    private void save(Consumer<Runnable> executor) {
         List<Known> latest = histories();
         if (saveFailed || !latest.equals(saved)) {
             saved = latest;
-            checkpoint.execute(() -> write(latest));
+            executor.accept(() -> write(latest));
         }
     }
 
@@ -345,10 +338,7 @@ final class RollbackDetector {
 
     /** Saves the latest histories. Called after the group's lanes have stopped and before its files are closed. */
     void close() {
-        List<Known> latest = histories();
-        if (saveFailed || !latest.equals(saved)) {
-            write(latest);
-        }
+        save(Runnable::run);
     }
 
     private void announce() {

@@ -20,7 +20,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ public final class Timekeeper {
     private final GroupContext context;
     private final GroupState state;
     private final Replication replication;
-    private final Supplier<GridState> applied;
+
     private final ChangeLog log;
     private final Options options;
     private final NodeClock clock;
@@ -56,16 +55,12 @@ public final class Timekeeper {
 
     private long dueNanos;
 
-    Timekeeper(
-            GroupContext context,
-            GroupState state,
-            Replication replication,
-            Supplier<GridState> applied,
-            Options options) {
+    Timekeeper(GroupContext context, GroupState state, Replication replication, Options options) {
+
         this.context = context;
         this.state = state;
         this.replication = replication;
-        this.applied = applied;
+
         this.log = context.store().log();
         this.options = options;
         SavedClock saved = context.store().savedClock();
@@ -121,9 +116,8 @@ public final class Timekeeper {
         if (dueNanos - now > 0) {
             return;
         }
-        LeaderRole role = state.role;
-        if (role != null) {
-            if (!role.requests.isReady()) {
+        if (state.role != null) {
+            if (!state.role.requests.isReady()) {
                 return; // its decision about the downtime is not committed yet
             }
             clock.sync(state.epoch, timeline, replication.logTime(now), now);
@@ -134,7 +128,7 @@ public final class Timekeeper {
             if (hasLevel(FeatureLevel.DELIVERIES)) {
                 writer.update(toSave(!mayHaveDeadline(), now));
             }
-        } else if (role != null) {
+        } else if (state.role != null) {
             dueNanos = now + context.config().heartbeat().toNanos();
         }
     }
@@ -234,9 +228,9 @@ public final class Timekeeper {
 
     /** After a restart, entries are applied only once there is a leader; until then their deadlines are unknown. */
     private boolean mayHaveDeadline() {
-        return applied.get().nextDeadline() != Long.MAX_VALUE
-                || (state.leader == null
-                        && applied.get().appliedIndex() < log.last().index());
+        GridState applied = context.applier().state();
+        return applied.nextDeadline() != Long.MAX_VALUE
+                || (state.leader == null && applied.appliedIndex() < log.last().index());
     }
 
     /** A saved time is valid only with an entry of its epoch, so it must not reach the disk first. */

@@ -130,10 +130,7 @@ public final class SnapshotReceiver {
             boolean whole = files.write(chunk.bytes());
             long position = files.position();
             long length = files.length();
-            lanes.loop().execute(() -> {
-                current.length = length;
-                written(current, position, whole, files);
-            });
+            lanes.loop().execute(() -> written(current, position, length, whole, files));
         });
     }
 
@@ -155,21 +152,19 @@ public final class SnapshotReceiver {
                     started.files = files;
                     long position = files.position();
                     long length = files.length();
-                    lanes.loop().execute(() -> {
-                        started.length = length;
-                        started(started, position);
-                    });
+                    lanes.loop().execute(() -> started(started, position, length));
                 }));
         return started;
     }
 
     /** Resumes at the position already on disk, which may date from before a restart. */
-    private void started(Transfer current, long position) {
+    private void started(Transfer current, long position, long length) {
         List<SnapshotChunk> buffered = current.buffered;
         if (transfer != current || buffered == null) {
             return;
         }
         current.buffered = null;
+        current.length = length;
         current.submitted = position;
         current.written = position;
         current.estimate = new ProgressEstimate(position, lanes.nanoTime());
@@ -201,11 +196,12 @@ public final class SnapshotReceiver {
         }
     }
 
-    private void written(Transfer current, long position, boolean whole, IncomingSnapshot files) {
+    private void written(Transfer current, long position, long length, boolean whole, IncomingSnapshot files) {
         if (transfer != current) {
             return;
         }
         current.written = position;
+        current.length = length;
         acknowledge(current, Outcome.WANTED);
         if (whole) {
             current.complete = true;

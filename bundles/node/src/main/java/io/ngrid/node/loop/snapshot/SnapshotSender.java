@@ -289,12 +289,7 @@ public final class SnapshotSender {
 
     /** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
     public long nextNanos() {
-        for (Transfer transfer : transfers.values()) {
-            if (isSending(transfer)) {
-                return rateLimiter.nextAllowedNanos();
-            }
-        }
-        return Long.MAX_VALUE;
+        return transfers.values().stream().anyMatch(this::isSending) ? rateLimiter.nextAllowedNanos() : Long.MAX_VALUE;
     }
 
     private boolean isSending(Transfer transfer) {
@@ -362,10 +357,9 @@ public final class SnapshotSender {
     }
 
     private void close(Transfer transfer) {
-        Snapshot snapshot = transfer.snapshot;
-        transfer.snapshot = null;
-        if (snapshot != null) {
-            close(snapshot);
+        if (transfer.snapshot != null) {
+            close(transfer.snapshot);
+            transfer.snapshot = null;
         }
     }
 
