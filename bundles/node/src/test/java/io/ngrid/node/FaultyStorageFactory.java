@@ -9,6 +9,7 @@ import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.StorageOptions;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.NqueueStorageFactory;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -22,7 +23,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Wraps the real storage and injects memory faults. While {@link #flipsBits} is set, one bit is flipped in every entry
- * that contains the word {@code rot} when it is read from the log. The other two flags make storing an element body, or
+ * that contains the word {@code rot} when it is read from the log. Two other flags make storing an element body, or
  * appending to the log, throw an {@link OutOfMemoryError}.
  */
 final class FaultyStorageFactory implements StorageFactory {
@@ -32,6 +33,9 @@ final class FaultyStorageFactory implements StorageFactory {
     volatile boolean flipsBits;
     volatile boolean bodiesOutOfMemory;
     volatile boolean logOutOfMemory;
+
+    /** If set, the next status update fails once with a shortage, so that the node reopens its group [D3]. */
+    volatile boolean shortageOnce;
 
     @Override
     public Disk disk(Path directory) throws IOException {
@@ -57,6 +61,10 @@ final class FaultyStorageFactory implements StorageFactory {
                             && target instanceof ChangeLog
                             && method.getName().equals("append")) {
                 throw new OutOfMemoryError("planned");
+            }
+            if (shortageOnce && target instanceof Group && method.getName().equals("diskBytes")) {
+                shortageOnce = false;
+                throw new UnfinishedException("planned", null);
             }
             try {
                 Object result = method.invoke(target, args);

@@ -112,18 +112,7 @@ class StateDivergenceTest {
     @Test
     void H43_allNodesStopServingWithoutAgreeingMajority() throws IOException {
         try (TestCluster nodes = new TestCluster(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
-            NGridNode leader = awaitLeader(nodes);
-            await().ignoreExceptionsInstanceOf(NGridException.class)
-                    .untilAsserted(() -> map(leader).put("a", "1"));
-            nodes.faults(leader).flipsBits = true;
-
-            await().ignoreExceptionsInstanceOf(NGridException.class).until(() -> {
-                boolean degraded = nodes.all().stream().allMatch(node -> node.state() == NodeState.DEGRADED);
-                if (!degraded) {
-                    map(leader).put("b", "rot");
-                }
-                return degraded;
-            });
+            divide(nodes);
             for (NGridNode node : nodes.all()) {
                 assertThat(node.reason())
                         .contains("no majority")
@@ -140,5 +129,37 @@ class StateDivergenceTest {
                 assertThatThrownBy(() -> quick.getLocal("a")).isInstanceOf(NotExecutedException.class);
             }
         }
+    }
+
+    /** The reopened group replays the log correctly, and never learns that its predecessor was divided. */
+    @Test
+    void servesLocalReadsAgainWhenReopeningEndsDivision() throws IOException {
+        try (TestCluster nodes = new TestCluster(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
+            NGridNode faulty = divide(nodes);
+            nodes.faults(faulty).flipsBits = false;
+            nodes.faults(faulty).shortageOnce = true;
+
+            await().atMost(TIMEOUT).until(() -> nodes.all().stream().allMatch(NGridNode::canServe));
+            await().atMost(TIMEOUT)
+                    .ignoreException(NotExecutedException.class)
+                    .until(() -> nodes.all().stream()
+                            .allMatch(node -> "rot".equals(map(node).getLocal("b"))));
+        }
+    }
+
+    /** Corrupts the state of the leader of two nodes, waits until both have stopped serving, and returns that leader. */
+    private static NGridNode divide(TestCluster nodes) {
+        NGridNode leader = awaitLeader(nodes);
+        await().ignoreExceptionsInstanceOf(NGridException.class)
+                .untilAsserted(() -> map(leader).put("a", "1"));
+        nodes.faults(leader).flipsBits = true;
+        await().ignoreExceptionsInstanceOf(NGridException.class).until(() -> {
+            boolean degraded = nodes.all().stream().allMatch(node -> node.state() == NodeState.DEGRADED);
+            if (!degraded) {
+                map(leader).put("b", "rot");
+            }
+            return degraded;
+        });
+        return leader;
     }
 }
