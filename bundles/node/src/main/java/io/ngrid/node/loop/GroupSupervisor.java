@@ -5,7 +5,9 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.Printable;
+import io.ngrid.node.loop.PublishedState.Distrust;
 import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.group.GroupHost;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.membership.RefillPolicy;
@@ -137,6 +139,7 @@ final class GroupSupervisor implements GroupHost {
                 configuration.voters(),
                 configuration.quorums().replication());
         lifecycle.adopted();
+        node.published.trust(Distrust.REMOVED);
         storage().raise(configuration.level());
         Group store = storage().form(entry, configuration.cluster());
         // A node without a cluster accepts any handshake. Nodes that did not form this cluster may belong to another
@@ -189,6 +192,11 @@ final class GroupSupervisor implements GroupHost {
     private void advance(GridState state, int level) {
         if (node.published.advance(state, level)) {
             node.identity.applied(state);
+            // A reopened group knows nothing of its predecessor's division, which ends when that state is replaced.
+            ReplicatedGroup group = node.group();
+            if (group != null && group.agreement().verdict() == StateAgreement.Verdict.AGREES) {
+                divisionResolved();
+            }
         }
     }
 
@@ -268,7 +276,7 @@ final class GroupSupervisor implements GroupHost {
     void removed(String reason) {
         if (lifecycle.removed(reason)) {
             LOG.warn("state=removed node={}", config.nodeId());
-            node.published.distrust(reason);
+            node.published.distrust(Distrust.REMOVED, reason);
         }
     }
 
@@ -370,7 +378,7 @@ final class GroupSupervisor implements GroupHost {
     @Override
     public void diverged(String reason) {
         if (lifecycle.isOpen()) {
-            node.published.distrust(reason);
+            node.published.distrust(Distrust.DIVERGED, reason);
             degrade(reason, null);
         }
     }
@@ -378,16 +386,15 @@ final class GroupSupervisor implements GroupHost {
     @Override
     public void divided(String reason) {
         LOG.error("state=divided node={} reason={}", config.nodeId(), reason);
-        node.published.distrust(reason);
+        node.published.distrust(Distrust.DIVIDED, reason);
     }
 
     @Override
     public void divisionResolved() {
-        LOG.info(
-                "state=agreed node={} was={}",
-                config.nodeId(),
-                node.published.distrustReason().orElse(""));
-        node.published.trust();
+        String reason = node.published.trust(Distrust.DIVIDED);
+        if (reason != null) {
+            LOG.info("state=agreed node={} was={}", config.nodeId(), reason);
+        }
     }
 
     @Override

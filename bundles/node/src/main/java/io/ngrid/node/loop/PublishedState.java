@@ -6,17 +6,30 @@ import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a node that other threads may read. Written by the event loop only. */
 final class PublishedState {
+    /** Why local reads are blocked. Several causes can apply concurrently; the first one is reported. */
+    enum Distrust {
+        /** The node was removed from its cluster [M5]. */
+        REMOVED,
+        /** Its state differs from that of a majority [R6]. */
+        DIVERGED,
+        /** No majority agrees on a state [R6]. */
+        DIVIDED
+    }
+
     final MapWatch watch;
     private final Runnable notifyListeners;
     private volatile @Nullable GridState state;
     private volatile int level = GridClient.UNKNOWN;
     private volatile @Nullable NodeStatus status;
-    private volatile @Nullable String distrustReason;
+    private final NavigableMap<Distrust, String> distrust = new ConcurrentSkipListMap<>();
 
     PublishedState(NodeId node, Runnable notifyListeners) {
         this.watch = new MapWatch(node);
@@ -48,10 +61,12 @@ final class PublishedState {
         return true;
     }
 
-    /** Discards the state after the node has dropped its cluster. */
+    /** Discards the state, and any doubt about it, after the node has dropped its cluster. */
     void reset() {
         state = null;
         level = GridClient.UNKNOWN;
+        trust(Distrust.DIVERGED);
+        trust(Distrust.DIVIDED);
     }
 
     void publish(NodeStatus next) {
@@ -62,17 +77,18 @@ final class PublishedState {
         }
     }
 
-    /** Blocks local reads, because the state may be wrong [R6] or the node was removed [M5]. */
-    void distrust(String reason) {
-        distrustReason = reason;
+    void distrust(Distrust cause, String reason) {
+        distrust.put(cause, reason);
     }
 
-    void trust() {
-        distrustReason = null;
+    /** Ends one cause, and returns its reason, or null if it did not apply. */
+    @Nullable
+    String trust(Distrust cause) {
+        return distrust.remove(cause);
     }
 
     Optional<String> distrustReason() {
-        return Optional.ofNullable(distrustReason);
+        return Optional.ofNullable(distrust.firstEntry()).map(Map.Entry::getValue);
     }
 
     @Nullable
