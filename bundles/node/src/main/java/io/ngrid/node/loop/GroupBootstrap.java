@@ -28,7 +28,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,7 +90,7 @@ public record GroupBootstrap(
     }
 
     private static GridState state(Group group) {
-        Checkpoints.@Nullable Loaded checkpoint = group.checkpoints().load();
+        Checkpoints.Loaded checkpoint = group.checkpoints().load();
         if (checkpoint == null) {
             return GridState.EMPTY;
         }
@@ -108,11 +107,9 @@ public record GroupBootstrap(
         List<LogEntry> configurations = new ArrayList<>();
         for (long index = appliedIndex + 1; index <= log.last().index(); ) {
             List<LogEntry> entries = log.entries(index, SCAN_BYTES);
-            for (LogEntry entry : entries) {
-                if (entry.kind() == EntryKind.CONFIGURATION) {
-                    configurations.add(entry);
-                }
-            }
+            entries.stream()
+                    .filter(entry -> entry.kind() == EntryKind.CONFIGURATION)
+                    .forEach(configurations::add);
             index += entries.size();
         }
         return configurations;

@@ -9,7 +9,6 @@ import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.FrozenBodies;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * Applies committed entries to the state, in order. Runs on the apply lane or, while that lane is idle, on the event
@@ -25,9 +24,9 @@ public final class Applier {
          * @param state the resulting state
          * @param outcomes the outcomes of its commands, in index order
          * @param hashes the running hash after each entry
-         * @param bytes the total size of the entries
+         * @param changes its changes to maps
          */
-        void applied(GridState state, List<AppliedCommand> outcomes, long[] hashes, long bytes);
+        void applied(GridState state, List<AppliedCommand> outcomes, long[] hashes, List<MapChange> changes);
     }
 
     /** A command's log entry and its outcome. */
@@ -42,23 +41,14 @@ public final class Applier {
 
     private final Bodies bodies;
     private final Listener listener;
-    private final BiConsumer<GridState, List<MapChange>> maps;
+
     private volatile GridState state;
 
     /** Whether a batch was started but not finished, so the body store may be ahead of the state. Guarded by this. */
     private boolean partiallyApplied;
 
     public Applier(GridState state, Bodies bodies, Listener listener) {
-        this(state, bodies, listener, (after, changes) -> {});
-    }
 
-    /**
-     * Creates an applier that also reports map changes.
-     *
-     * @param maps notified of each batch's map changes, on the thread that applied it
-     */
-    Applier(GridState state, Bodies bodies, Listener listener, BiConsumer<GridState, List<MapChange>> maps) {
-        this.maps = maps;
         this.state = state;
         this.bodies = bodies;
         this.listener = listener;
@@ -78,9 +68,9 @@ public final class Applier {
         long[] hashes = new long[entries.size()];
         List<MapChange> changes = new ArrayList<>();
         int count = 0;
-        long bytes = 0;
+
         for (LogEntry entry : entries) {
-            bytes += entry.size();
+
             ApplyResult applied = next.apply(entry);
             applied.bodies().forEach(change -> change.applyTo(bodies));
             next = applied.state();
@@ -93,8 +83,8 @@ public final class Applier {
         }
         state = next; // publishes a command's deduplication marks and effects atomically [H01]
         partiallyApplied = false;
-        maps.accept(next, changes);
-        listener.applied(next, outcomes, hashes, bytes);
+
+        listener.applied(next, outcomes, hashes, changes);
     }
 
     /**

@@ -8,6 +8,8 @@ import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -44,6 +46,9 @@ public final class ApplyScheduler {
     private long submittedIndex;
     private long inFlightBytes;
 
+    /** The sizes of the batches in flight, which complete in submission order. */
+    private final Deque<Long> batchBytes = new ArrayDeque<>();
+
     /** The last index that the listener was notified of. */
     private long completedIndex;
 
@@ -68,11 +73,10 @@ public final class ApplyScheduler {
         this.bodies = bodies;
         this.lanes = lanes;
         this.listener = listener;
-        this.applier = new Applier(
-                start,
-                bodies,
-                (state, outcomes, hashes, bytes) -> lanes.loop().execute(() -> applied(state, outcomes, hashes, bytes)),
-                maps);
+        this.applier = new Applier(start, bodies, (state, outcomes, hashes, changes) -> {
+            maps.accept(state, changes);
+            lanes.loop().execute(() -> applied(state, outcomes, hashes));
+        });
         this.commitIndex = start.appliedIndex();
         this.submittedIndex = start.appliedIndex();
     }
@@ -101,10 +105,11 @@ public final class ApplyScheduler {
             submittedIndex += batch.size();
             long bytes = batch.stream().mapToLong(LogEntry::size).sum();
             inFlightBytes += bytes;
+            batchBytes.add(bytes);
 
             if (completedIndex >= lastOnLane
                     && bytes <= MAX_INLINE_BYTES
-                    && batch.stream().allMatch(ApplyScheduler::isBrief)) {
+                    && batch.stream().allMatch(ApplyScheduler::isCheap)) {
                 applier.apply(batch);
             } else {
                 lastOnLane = submittedIndex;
@@ -116,7 +121,7 @@ public final class ApplyScheduler {
     /**
      * Whether the entry is quick to apply regardless of the state's size. Heartbeats wait while it is applied inline.
      */
-    private static boolean isBrief(LogEntry entry) {
+    private static boolean isCheap(LogEntry entry) {
         return switch (entry.kind()) {
             case COMMAND -> CommandCodec.isCheap(entry.payload());
             case NO_OP -> EpochStart.bridgedBy(entry) == 0; // otherwise it extends every lease
@@ -125,11 +130,11 @@ public final class ApplyScheduler {
         };
     }
 
-    private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, long bytes) {
+    private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes) {
         if (stopped) {
             return;
         }
-        inFlightBytes -= bytes;
+        inFlightBytes -= batchBytes.remove();
         completedIndex = state.appliedIndex();
         listener.applied(state, outcomes, hashes);
         schedule();

@@ -114,7 +114,7 @@ public final class Checkpointer {
             start();
         }
         long releasable = Math.min(index, releaseIndex);
-        // the log then gives up the entries that it retains as a margin
+        // When the disk fills up, compaction also deletes the entries that the log retains as a margin.
         boolean compactForSpace = spaceNeeded && !compactedForSpace;
         compactedForSpace = spaceNeeded;
         if (releasable > compactedIndex || compactForSpace) {

@@ -190,16 +190,17 @@ public final class MembershipController {
     /** Promotes a learner to voter, replacing a lost storage with the same node ID if there is one. */
     public void promote(NodeId node, ReplicatedGroup group, long now, CompletableFuture<String> result) {
         Member learner = connections.member(node);
-        Configuration latest = group.configuration();
+        Configuration current = group.configuration();
         if (pending == null
                 && learner != null
                 && promoted.contains(learner)
-                && latest.voters().contains(learner)) {
+                && current.voters().contains(learner)) {
             proposed = true;
-            pending = new PendingChange(latest.settled(), node + " is a voter now", now + CHANGE_TIMEOUT_NANOS, result);
+            pending =
+                    new PendingChange(current.settled(), node + " is a voter now", now + CHANGE_TIMEOUT_NANOS, result);
             return;
         }
-        Configuration current = requireReady(group);
+        requireReady(group);
         if (current.voter(node) != null && (learner == null || current.isVoter(learner))) {
             throw new IllegalStateException(node + " is a voter already");
         }

@@ -127,10 +127,10 @@ public final class SnapshotReceiver {
         }
         current.submitted += chunk.bytes().length;
         onFiles(current, files -> {
-            boolean whole = files.write(chunk.bytes());
+            boolean complete = files.write(chunk.bytes());
             long position = files.position();
             long length = files.length();
-            lanes.loop().execute(() -> written(current, position, length, whole, files));
+            lanes.loop().execute(() -> written(current, position, length, complete, files));
         });
     }
 
@@ -196,14 +196,14 @@ public final class SnapshotReceiver {
         }
     }
 
-    private void written(Transfer current, long position, long length, boolean whole, IncomingSnapshot files) {
+    private void written(Transfer current, long position, long length, boolean complete, IncomingSnapshot files) {
         if (transfer != current) {
             return;
         }
         current.written = position;
         current.length = length;
         acknowledge(current, Outcome.WANTED);
-        if (whole) {
+        if (complete) {
             current.complete = true;
             host.completed(files);
         }

@@ -28,7 +28,7 @@ class ApplierTest {
 
     private final List<LogEntry> log = new ArrayList<>();
     private final MemoryBodies bodies = new MemoryBodies();
-    private final Applier applier = new Applier(GridState.EMPTY, bodies, (state, outcomes, hashes, bytes) -> {});
+    private final Applier applier = new Applier(GridState.EMPTY, bodies, (state, outcomes, hashes, changes) -> {});
 
     private List<LogEntry> entries(Command... commands) {
         int from = log.size();

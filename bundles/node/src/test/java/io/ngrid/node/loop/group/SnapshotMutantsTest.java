@@ -21,9 +21,9 @@ class SnapshotMutantsTest {
     Path directory;
 
     @ParameterizedTest
-    @MethodSource("planted")
-    void detectsMutant(MutationCase planted) throws IOException {
-        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
+    @MethodSource("mutants")
+    void detectsMutant(MutationCase mutant) throws IOException {
+        assertThat(mutant.isDetected(directory)).as(mutant.toString()).isTrue();
     }
 
     @Test
@@ -31,7 +31,7 @@ class SnapshotMutantsTest {
         assertThat(MutationCase.failure(TEST, directory)).isEmpty();
     }
 
-    static List<MutationCase> planted() {
+    static List<MutationCase> mutants() {
         Mutant installed = Mutant.of(
                 "27a",
                 "stale snapshot installed",

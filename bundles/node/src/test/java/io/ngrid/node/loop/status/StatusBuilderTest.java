@@ -65,9 +65,6 @@ class StatusBuilderTest {
     }
 
     private static GridState withMaps(List<MapSettings> maps) {
-        GridState[] last = {GridState.EMPTY};
-        Applier applier =
-                new Applier(GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> last[0] = state);
         List<LogEntry> log = new ArrayList<>();
         append(log, new Command.OpenSession(SESSION, NODE, 1));
         for (MapSettings settings : maps) {
@@ -76,8 +73,9 @@ class StatusBuilderTest {
                     new Command.Execute(
                             SESSION, log.size(), 1, List.of(), List.of(), new CatalogAction.CreateMap(settings)));
         }
+        Applier applier = new Applier(GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, changes) -> {});
         applier.apply(log);
-        return last[0];
+        return applier.state();
     }
 
     private static void append(List<LogEntry> log, Command command) {
