@@ -195,7 +195,7 @@ public class ConfigurationCase extends KarafTestSupport {
         assertEquals(1, log.errors().size());
         assertClear(
                 log.errors().get(0),
-                "heartbeat = fast is not allowed; allowed: a whole number and a unit",
+                "heartbeat = fast is not allowed; allowed: a whole number with the unit",
                 "the node keeps its current settings");
         assertEquals(before, getOsgiService(NGridNode.class));
     }
