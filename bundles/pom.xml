@@ -112,7 +112,7 @@
               <bnd><![CDATA[
 Bundle-SymbolicName: ${replace;${project.artifactId};^ngrid-;io.ngrid.}
 Bundle-License: Apache-2.0;link="https://www.apache.org/licenses/LICENSE-2.0.txt"
-# The SPI changes with any minor release, so NGrid's bundles resolve only with the spi bundle of their own one.
+# The SPI changes with any minor release, so NGrid's bundles resolve only with the spi bundle of the same minor release.
 ngrid-imports: \
   !org.jspecify.annotations,\
   io.ngrid.spi.*;bundle-version="${range;[==,=+);${project.version}}",\
