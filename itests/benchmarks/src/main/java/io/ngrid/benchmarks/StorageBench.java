@@ -148,7 +148,7 @@ final class StorageBench {
     private Table latency(int threads) throws Exception {
         Load load = new Load(threads, SMALL, 1);
         Table table = new Table(
-                "Append latency at a fixed rate, " + load + ", " + CALLS_PER_SECOND + " per second, in us",
+                "Latency of appends at a fixed rate, " + load + ", " + CALLS_PER_SECOND + " per second, in us",
                 "store",
                 "acknowledged when on",
                 "p50",
