@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 class ElectionTimesTest {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimesTest.class);
-    /** The number of seeds. {@link MoreElectionTimesTest} has more. */
+    /** The number of seeds. {@link ExtendedElectionTimesTest} has more. */
     int runs() {
         return 20;
     }

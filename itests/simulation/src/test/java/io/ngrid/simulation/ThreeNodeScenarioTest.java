@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Three complete nodes, including storage, on one thread and on virtual time. */
-class WholeNodesTest {
+class ThreeNodeScenarioTest {
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
 
     @Test

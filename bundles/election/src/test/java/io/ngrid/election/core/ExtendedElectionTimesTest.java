@@ -3,7 +3,7 @@ package io.ngrid.election.core;
 import org.junit.jupiter.api.Tag;
 
 @Tag("full")
-class MoreElectionTimesTest extends ElectionTimesTest {
+class ExtendedElectionTimesTest extends ElectionTimesTest {
     @Override
     int runs() {
         return 100;

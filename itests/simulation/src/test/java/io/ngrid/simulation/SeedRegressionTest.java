@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Regression tests for bugs that the simulator found. The invariants are checked after every event. */
-class FoundBySeedsTest {
+class SeedRegressionTest {
     /**
      * [E1] A vote write failed. When asked again in the same turn, the node granted the vote that it had not persisted.
      */
