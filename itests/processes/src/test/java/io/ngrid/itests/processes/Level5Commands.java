@@ -14,7 +14,7 @@ import java.util.Arrays;
  * The commands of a {@link PlainNode} that need classes which {@link Release#FORMAT_1} lacks. Each is echoed when it has completed.
  *
  * <pre>
- * stock PREFIX          writes the DeliveryStock
+ * stock PREFIX          writes the DeliveryFixture
  * probe FILE            writes the DeliveryProbe to a file
  * backup DIRECTORY      writes a backup, and with it a checkpoint
  * export DIRECTORY FILE exports a backup

@@ -20,7 +20,7 @@ class RollingUpgradeIT {
     private final ClientLoad load = new ClientLoad(cluster);
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PRESENT")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
     void noCallFailsDuringUpgradeAndRollback(Release old) throws IOException {
         boolean hasDeliveries = old.level() >= FeatureLevel.DELIVERIES;
         if (hasDeliveries) {
