@@ -133,8 +133,7 @@ class ExportImportTest {
             assertFilled(imported);
             assertThatThrownBy(() -> view.importLines(lines, false, line -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining(
-                            "line 2: queue bytes is not empty, it has 3: empty it with ngrid:queue-purge");
+                    .hasMessageContaining("line 2: queue bytes is not empty (size 3): empty it with ngrid:queue-purge");
             assertFilled(imported);
             view.restore(backup, new Selection("texts", null, null), true, line -> {});
             assertThat(imported.queue("texts", Codecs.string())).hasSize(2 * TEXTS.size() + 2);
@@ -211,7 +210,7 @@ class ExportImportTest {
                 settings + element + element + element,
                 "line 4: queue q has more lines than the 2 that",
                 settings + element + "{\"queue\":\"q\",\"element\":1}",
-                "line 3: expected a string member element",
+                "line 3: expected a string member element, but it is not a string",
                 settings + element + "{\"queue\":\"q\"",
                 "line 3: invalid JSON at character 13",
                 element,

@@ -221,8 +221,8 @@ final class ClusterLoader implements ContentSink {
 
     private void requireEmpty(String subject, long size, String command) {
         if (size > 0 && !append) {
-            throw new IllegalArgumentException(subject + " is not empty, it has " + size + ": empty it with " + command
-                    + ", choose another name, or use --append");
+            throw new IllegalArgumentException(subject + " is not empty (size " + size + "): empty it with " + command
+                    + ", load into another name, or use --append");
         }
     }
 

@@ -45,8 +45,9 @@ final class JsonMembers {
         if (get(name) instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException(
-                "expected a string member " + name + ", but the line has " + Printable.value(members.keySet()));
+        String found =
+                members.containsKey(name) ? "it is not a string" : "the line has " + Printable.value(members.keySet());
+        throw new IllegalArgumentException("expected a string member " + name + ", but " + found);
     }
 
     long number(String name) {
