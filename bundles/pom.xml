@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-parent</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
   </parent>
 
   <artifactId>ngrid-bundles</artifactId>
@@ -27,6 +27,8 @@
     <module>services</module>
     <module>management</module>
     <module>shell</module>
+    <module>metrics</module>
+    <module>console</module>
     <module>examples/producer</module>
     <module>examples/consumer</module>
     <module>examples/demo</module>

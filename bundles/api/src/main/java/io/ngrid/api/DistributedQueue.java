@@ -385,4 +385,14 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @since 1.2
      */
     default void closeOnBundleStop(QueueConsumer consumer, Class<?> listener) {}
+
+    /**
+     * Returns the operations on single elements, and on pausing.
+     *
+     * @return a handle that is valid as long as this one
+     * @since 1.4
+     */
+    default QueueAdmin<E> admin() {
+        throw new UnsupportedOperationException("admin");
+    }
 }

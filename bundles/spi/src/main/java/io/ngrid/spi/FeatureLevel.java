@@ -47,6 +47,12 @@ public final class FeatureLevel {
     /** A redrive skips dead letters that were added after it began. */
     public static final int PAGED_REDRIVE = 6;
 
+    /** Single elements can be listed and changed, and queues paused. */
+    public static final int ELEMENTS = 7;
+
+    /** Nodes exchange reports and events, and forward administrative operations to the leader. */
+    public static final int MANAGEMENT = 7;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 6;
 

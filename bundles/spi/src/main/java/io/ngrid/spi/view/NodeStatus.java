@@ -430,6 +430,7 @@ public record NodeStatus(
      * @param deliveries its delivery statistics
      * @param offeredPerSecond the offer rate over the last ten seconds
      * @param takenPerSecond the rate of polls and acknowledgements over the last ten seconds
+     * @param paused whether its consumption is paused
      */
     public record QueueView(
             String name,
@@ -444,7 +445,40 @@ public record NodeStatus(
             DeliverySettings settings,
             DeliveryView deliveries,
             double offeredPerSecond,
-            double takenPerSecond) {}
+            double takenPerSecond,
+            boolean paused) {
+        /** Creates the view of a queue that is not paused. */
+        public QueueView(
+                String name,
+                String codec,
+                List<String> classes,
+                long size,
+                long capacity,
+                FullPolicy fullPolicy,
+                long offered,
+                long polled,
+                long waiters,
+                DeliverySettings settings,
+                DeliveryView deliveries,
+                double offeredPerSecond,
+                double takenPerSecond) {
+            this(
+                    name,
+                    codec,
+                    classes,
+                    size,
+                    capacity,
+                    fullPolicy,
+                    offered,
+                    polled,
+                    waiters,
+                    settings,
+                    deliveries,
+                    offeredPerSecond,
+                    takenPerSecond,
+                    false);
+        }
+    }
 
     /**
      * The delivery statistics of a queue. Counters start at the queue's creation.

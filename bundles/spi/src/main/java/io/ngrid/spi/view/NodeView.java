@@ -5,6 +5,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.spi.storage.StorageReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -181,4 +182,73 @@ public interface NodeView {
      * @return the node
      */
     NGridNode node();
+
+    /**
+     * The node for the management service, which audits its own changes. Calls on it are neither audited nor counted as consumers.
+     *
+     * @return the node
+     */
+    default NGridNode managedNode() {
+        return node();
+    }
+
+    /**
+     * The latest measurements of this node and of each peer that has sent some. Does not block.
+     *
+     * @return one report per node
+     */
+    default List<NodeReport> reports() {
+        return List.of();
+    }
+
+    /**
+     * This node's latency distributions since it started. Does not block.
+     *
+     * @return the histograms
+     */
+    default List<LatencyHistogram> histograms() {
+        return List.of();
+    }
+
+    /**
+     * The cluster's last 1,000 administrative changes, elections and membership changes. Does not block.
+     *
+     * @return the events, newest first
+     */
+    default List<ClusterEvent> events() {
+        return List.of();
+    }
+
+    /**
+     * Logs an administrative change and adds it to the {@link #events} of all nodes. Works without a quorum.
+     *
+     * @param actor the initiator
+     * @param action the name of the change
+     * @param target the queue, map, element or node
+     * @param succeeded whether the change is known to have been made
+     * @param result the outcome or the error, without any user data
+     */
+    default void audit(Actor actor, String action, String target, boolean succeeded, String result) {}
+
+    /**
+     * Shows an element by its fields, using a codec with which an application on this node has opened the queue.
+     *
+     * @param queue the queue or its dead-letter queue
+     * @param body the encoded element
+     * @return JSON; empty if no such codec is open, or none can decode the element
+     */
+    default Optional<String> describeElement(String queue, byte[] body) {
+        return Optional.empty();
+    }
+
+    /**
+     * Shows a map's value by its fields, like {@link #describeElement}.
+     *
+     * @param map the map
+     * @param value the encoded value
+     * @return JSON, or empty
+     */
+    default Optional<String> describeValue(String map, byte[] value) {
+        return Optional.empty();
+    }
 }

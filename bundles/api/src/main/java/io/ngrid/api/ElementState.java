@@ -1,0 +1,17 @@
+package io.ngrid.api;
+
+/**
+ * The state of an element in a queue.
+ *
+ * @since 1.4
+ */
+public enum ElementState {
+    /** Available for delivery. */
+    READY,
+    /** Offered with a delay, or waiting for a retry. */
+    DELAYED,
+    /** Leased to a consumer. */
+    IN_FLIGHT,
+    /** In the queue's dead-letter queue. */
+    DEAD
+}

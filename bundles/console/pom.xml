@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.ngrid</groupId>
+    <artifactId>ngrid-bundles</artifactId>
+    <version>1.2.0</version>
+  </parent>
+
+  <artifactId>ngrid-console</artifactId>
+
+  <name>NGrid :: Console</name>
+  <description>The web console and its JSON API</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>javax.servlet</groupId>
+      <artifactId>javax.servlet-api</artifactId>
+      <version>3.1.0</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,21 @@
+package io.ngrid.spi.admin;
+
+import io.ngrid.api.ElementState;
+
+/**
+ * An element of a queue.
+ *
+ * @param ageMillis the time since it was offered or became a dead letter; -1 if unknown
+ * @param remainingMillis the remaining delay or lease; -1 if it has neither
+ * @param node the node that holds it or last held it; may be empty
+ * @param reason why it became a dead letter; otherwise empty
+ */
+public record ElementView(
+        long sequence,
+        ElementState state,
+        int attempts,
+        long ageMillis,
+        long remainingMillis,
+        String node,
+        String reason,
+        Content content) {}

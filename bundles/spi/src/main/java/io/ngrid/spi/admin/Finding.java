@@ -1,0 +1,24 @@
+package io.ngrid.spi.admin;
+
+/**
+ * A condition that needs an operator's attention.
+ *
+ * @param code a stable name for the condition, such as {@code no-consumer}
+ * @param name the node, queue or map; empty for the cluster
+ * @param summary what is wrong, in one sentence
+ * @param advice what to do
+ */
+public record Finding(Severity severity, String code, Subject subject, String name, String summary, String advice) {
+    /** The most severe comes first. */
+    public enum Severity {
+        CRITICAL,
+        WARNING
+    }
+    /** What a finding is about. */
+    public enum Subject {
+        CLUSTER,
+        NODE,
+        QUEUE,
+        MAP
+    }
+}

@@ -1,0 +1,21 @@
+package io.ngrid.spi.admin;
+
+import io.ngrid.spi.view.Actor;
+
+/**
+ * The management service of a running node. The shell, JMX and HTTP only translate between it and their protocols.
+ *
+ * <p>Every operation works on any node. Failures are an {@link io.ngrid.api.NGridException}, a {@link io.ngrid.spi.storage.StorageException}, an {@link IllegalArgumentException} or an {@link IllegalStateException}, with a message for the operator. Callers check roles and escape text; the service audits every change.
+ */
+public interface Management {
+    /** Observations of the whole cluster, which are available without a quorum. */
+    Monitoring monitoring();
+    /** Operations on the node and the cluster. */
+    ClusterOperations cluster(Actor actor);
+    /** Operations on queues and their elements. */
+    QueueOperations queues(Actor actor);
+    /** Operations on maps. */
+    MapOperations maps(Actor actor);
+    /** The JSON form of the results. */
+    Json json();
+}

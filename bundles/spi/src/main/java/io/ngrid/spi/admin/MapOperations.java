@@ -1,0 +1,37 @@
+package io.ngrid.spi.admin;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Operations on maps. Settings are as in {@link QueueOperations}. Keys are written as {@link #keys} returns them. */
+public interface MapOperations {
+    /**
+     * The value of a key.
+     *
+     * @param version the version of the entry
+     */
+    record Entry(String key, long version, Content value) {}
+    /** The settings in effect, with defaults filled in, in the order of the manual. */
+    Map<String, String> settings(String map);
+    /** Creates a map, even if it was deleted. */
+    String create(String map, Map<String, String> settings);
+    /** Changes the given settings and keeps the others. */
+    String set(String map, Map<String, String> settings);
+    /** Deletes a map; without {@code force}, only if it is empty. */
+    void delete(String map, boolean force);
+    /** Lists up to {@code max} keys, as text or hexadecimal. */
+    List<String> keys(String map, int max);
+    /** Returns an entry for display, or null. */
+    @Nullable
+    Entry entry(String map, String key);
+    /** Returns a value as text or hexadecimal, or null. */
+    @Nullable
+    String get(String map, String key);
+    /** Sets a value and returns the previous one, or null. */
+    @Nullable
+    String put(String map, String key, String value);
+    /** Removes an entry and returns its value, or null. */
+    @Nullable
+    String remove(String map, String key);
+}

@@ -1,0 +1,8 @@
+package io.ngrid.spi.admin;
+
+/**
+ * The current figures of a map.
+ *
+ * @param ttlMillis the default time to live; 0 if there is none
+ */
+public record MapSummary(String name, String keyCodec, String valueCodec, long size, long bytes, long ttlMillis) {}

@@ -1,0 +1,42 @@
+package io.ngrid.spi.admin;
+
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
+
+/** Observations of the cluster from this node. Only {@link #statusNow} blocks. */
+public interface Monitoring {
+    /** The latest published status. */
+    NodeStatus status();
+    /** See {@link io.ngrid.spi.view.NodeView#statusNow}. Later calls of the other methods are at least as recent. */
+    NodeStatus statusNow();
+    /** The health checks, always in the same order. */
+    List<HealthCheck> checks();
+    /** The checks that determine whether this node can serve calls. Dead letters are not among them. */
+    List<HealthCheck> readiness();
+    /** Fails only if this node does not recover without an operator or a restart. */
+    HealthCheck liveness();
+    /** Why configuration files and certificates were rejected. */
+    List<String> refusedFiles();
+    /** What needs attention, the most severe first; at most 100. */
+    List<Finding> findings();
+    /** All known nodes, including this one, in order of ID. */
+    List<NodeSummary> nodes();
+    /** All queues by name, including dead-letter queues. */
+    List<QueueSummary> queues();
+    /** All maps by name. */
+    List<MapSummary> maps();
+    /** The consumers on all connected nodes, by queue. */
+    List<ConsumerReport> consumers();
+    /** This node's samples of a queue over the last ten minutes, oldest first. Empty for an unknown queue. */
+    List<Sample> history(String queue);
+    /** As {@link #history(String)}, for all queues except dead-letter queues together. Durations are the maximum. */
+    List<Sample> history();
+    /** This node's latency distributions. */
+    List<LatencyHistogram> histograms();
+    /** Up to {@code max} of the cluster's last 1,000 events, newest first. */
+    List<ClusterEvent> events(int max);
+}

@@ -1,0 +1,71 @@
+package io.ngrid.spi.admin;
+
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.ElementState;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.view.HeldElement;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Operations on queues. They reflect earlier changes made on any node.
+ *
+ * <p>Settings use the keys and value syntax of a queue's configuration file, without {@code name}; {@code none} clears an optional limit. Methods that change settings or single elements describe their result.
+ */
+public interface QueueOperations {
+    /** The characters of content in a page. */
+    int PREVIEW_LENGTH = 200;
+    /** The characters of content of a single element, key or value. */
+    int CONTENT_LENGTH = 1 << 20;
+    /**
+     * A page of elements.
+     *
+     * @param next the sequence at which the next page starts; -1 on the last page
+     */
+    record Page(List<ElementView> elements, long next) {}
+    /** The settings in effect, with defaults filled in, in the order of the manual. */
+    Map<String, String> settings(String queue);
+    /** The settings as stored. */
+    QueueSettings storedSettings(String queue);
+    /** Creates a queue, even if it was deleted. */
+    String create(String queue, Map<String, String> settings);
+    /** Changes the given settings and keeps the others. */
+    String set(String queue, Map<String, String> settings);
+    /** Deletes a queue and its dead letters; without {@code force}, only if both are empty. */
+    void delete(String queue, boolean force);
+    /** Drops all elements. */
+    void purge(String queue);
+    /** Requeues up to {@code max} dead letters, and returns their number. */
+    long redrive(String queue, long max);
+    /** Pauses consumption on all nodes. */
+    String pause(String queue);
+    /** Resumes consumption. */
+    String resume(String queue);
+    /** Appends a text, and returns false if the queue is full. */
+    boolean offer(String queue, String text);
+    /** Removes the head, and returns it as text or hexadecimal. */
+    @Nullable
+    String poll(String queue);
+    /** Returns the head as text or hexadecimal. */
+    @Nullable
+    String peek(String queue);
+    /** Returns ready elements by position, as text or hexadecimal. */
+    List<String> browse(String queue, long offset, int max);
+    /** Lists up to 100 leases, those that expire first. Works below feature level 7. */
+    List<HeldElement> held(String queue);
+    /** Lists dead letters without their content. Works below feature level 7. */
+    List<DeadLetter> deadLetters(String queue, long fromSequence, int max);
+    /** Lists up to 1,000 elements in a state, with a preview of their content. */
+    Page elements(String queue, ElementState state, long fromSequence, int max);
+    /** Returns an element with its content. */
+    ElementView element(String queue, long sequence);
+    /** Deletes an element. */
+    String deleteElement(String queue, long sequence);
+    /** Returns a dead letter to its queue. */
+    String retryElement(String queue, long sequence);
+    /** Ends the delay of an element. */
+    String deliverElement(String queue, long sequence);
+    /** Moves an element to another queue. */
+    String moveElement(String queue, long sequence, String target);
+}

@@ -1,0 +1,16 @@
+package io.ngrid.spi.admin;
+
+/**
+ * The figures of a queue at one time.
+ *
+ * @param timeMillis epoch milliseconds
+ * @param backlog ready elements
+ */
+public record Sample(
+        long timeMillis,
+        long backlog,
+        long inFlight,
+        double offeredPerSecond,
+        double takenPerSecond,
+        long oldestMillis,
+        long handlingP99Micros) {}

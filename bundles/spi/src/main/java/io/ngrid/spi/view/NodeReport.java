@@ -1,0 +1,32 @@
+package io.ngrid.spi.view;
+
+import io.ngrid.api.NodeState;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The measurements that a node shares with its peers.
+ *
+ * @param ageMillis the time since the report was received; 0 for this node
+ * @param writes the latency of write calls made on the node, without time spent waiting for an element or for capacity
+ * @param reads the latency of read calls made on the node
+ * @param acks the latency of each follower's acknowledgements, by node ID; empty unless the node is the leader
+ * @param lagEntries the number of committed entries that the node has not applied
+ * @param diskFreeBytes usable space on the disk of the data directory; -1 if unknown
+ * @param diskTotalBytes the size of that disk; -1 if unknown
+ * @param certificateExpiryMillis the earliest expiry in the node's certificate chain, in epoch milliseconds; 0 without TLS
+ */
+public record NodeReport(
+        String node,
+        long ageMillis,
+        NodeState state,
+        String reason,
+        Latency writes,
+        Latency reads,
+        Latency fsyncs,
+        Map<String, Latency> acks,
+        long lagEntries,
+        long diskFreeBytes,
+        long diskTotalBytes,
+        long certificateExpiryMillis,
+        List<ConsumerReport> consumers) {}
