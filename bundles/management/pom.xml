@@ -12,7 +12,7 @@
   <artifactId>ngrid-management</artifactId>
 
   <name>NGrid :: Management</name>
-  <description>MXBeans of the node, its peers, queues and maps, with notifications</description>
+  <description>The management service, and the MXBeans of the node, its peers, queues and maps</description>
 
   <dependencies>
     <dependency>
@@ -22,6 +22,10 @@
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -1,0 +1,78 @@
+package io.ngrid.management.service;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.spi.Quorums;
+import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Selection;
+import io.ngrid.spi.view.Transferred;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Audits the cluster operations of {@link NodeView}. */
+record ClusterService(NodeView view, Audit audit) implements ClusterOperations {
+    private static final String CLUSTER = "cluster";
+
+    @Override
+    public StorageReport verify() {
+        return view.verify();
+    }
+
+    @Override
+    public Transferred transferLeadership(String node) {
+        return audit.run(
+                "leader-transfer",
+                node.isEmpty() ? CLUSTER : node,
+                () -> view.transferLeadership(node.isEmpty() ? null : new NodeId(node)),
+                Transferred::summary);
+    }
+
+    @Override
+    public String promote(String node) {
+        return audit.run("node-promote", node, () -> view.promote(new NodeId(node)));
+    }
+
+    @Override
+    public String remove(String node) {
+        return audit.run("node-remove", node, () -> view.remove(new NodeId(node)));
+    }
+
+    @Override
+    public String setQuorum(String quorum) {
+        return audit.run("quorum-set", CLUSTER, () -> view.replicationQuorum(Quorums.parse(quorum)));
+    }
+
+    @Override
+    public String upgrade(boolean withoutAbsent) {
+        return audit.run("upgrade", CLUSTER, () -> view.upgrade(withoutAbsent));
+    }
+
+    @Override
+    public String forceRecover(boolean confirmed) {
+        return confirmed
+                ? audit.run("force-recover", view.status().node().value(), () -> view.forceRecover(true))
+                : view.forceRecover(false);
+    }
+
+    @Override
+    public String backup(Path directory, Consumer<String> progress) {
+        return audit.run("backup", directory.toString(), () -> view.backup(directory, progress));
+    }
+
+    @Override
+    public String restore(Path backup, Selection selection, boolean append, Consumer<String> progress) {
+        return audit.run("restore", backup.toString(), () -> view.restore(backup, selection, append, progress));
+    }
+
+    @Override
+    public String importLines(Path file, boolean append, Consumer<String> progress) {
+        return audit.run("import", file.toString(), () -> view.importLines(file, append, progress));
+    }
+
+    @Override
+    public String audited(String action, String target, Supplier<String> change) {
+        return audit.run(action, target, change);
+    }
+}

@@ -1,0 +1,132 @@
+package io.ngrid.management.service;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.Versioned;
+import io.ngrid.spi.admin.MapOperations;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.view.NodeView;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The map operations of one actor. Keys can be personal data, so the audit trail omits them. */
+final class MapService implements MapOperations {
+    private final NodeView view;
+    private final Audit audit;
+    private final Catalog catalog;
+
+    MapService(NodeView view, Audit audit) {
+        this.view = view;
+        this.audit = audit;
+        catalog = new Catalog(view);
+    }
+
+    @Override
+    public Map<String, String> settings(String map) {
+        return SettingsText.of(catalog.map(map));
+    }
+
+    @Override
+    public String create(String map, Map<String, String> settings) {
+        return audit.run("map-create", map, () -> {
+            MapSettings wanted = SettingsText.apply(settings, MapSettings.of(map, "string", "string"));
+            boolean existed =
+                    catalog.maps().stream().anyMatch(each -> each.name().equals(map));
+            view.managedNode().createMap(wanted);
+            return existed ? "exists already" : "created";
+        });
+    }
+
+    @Override
+    public String set(String map, Map<String, String> settings) {
+        return audit.run(
+                        "map-set",
+                        map,
+                        () -> {
+                            MapSettings current = catalog.map(map);
+                            MapSettings next = SettingsText.apply(settings, current);
+                            view.managedNode().changeMap(next);
+                            return new SettingsChange(
+                                    !next.equals(current), SettingsText.of(current), SettingsText.of(next));
+                        },
+                        SettingsChange::detail)
+                .summary();
+    }
+
+    @Override
+    public void delete(String map, boolean force) {
+        audit.run("map-delete", map, () -> {
+            String name = catalog.map(map).name();
+            view.managedNode().deleteMap(name, force);
+            return "deleted";
+        });
+    }
+
+    @Override
+    public List<String> keys(String map, int max) {
+        if (max < 0) {
+            throw new IllegalArgumentException("the maximum number of keys must not be negative, but is " + max);
+        }
+        MapSettings settings = catalog.map(map);
+        return catalog.open(settings).keySet().stream()
+                .limit(max)
+                .map(key -> Contents.text(settings.keyCodec(), key))
+                .toList();
+    }
+
+    @Override
+    public @Nullable Entry entry(String map, String key) {
+        MapSettings settings = catalog.map(map);
+        Versioned<byte[]> found = catalog.open(settings).getVersioned(Contents.key(settings, key));
+        byte[] value = found.value();
+        return value == null
+                ? null
+                : new Entry(
+                        key,
+                        found.version(),
+                        Contents.show(
+                                settings.valueCodec(),
+                                value,
+                                () -> view.describeValue(map, value),
+                                QueueOperations.CONTENT_LENGTH));
+    }
+
+    @Override
+    public @Nullable String get(String map, String key) {
+        MapSettings settings = catalog.map(map);
+        return Contents.textOrNull(settings.valueCodec(), catalog.open(settings).get(Contents.key(settings, key)));
+    }
+
+    @Override
+    public @Nullable String put(String map, String key, String value) {
+        MapSettings settings = catalog.map(map);
+        return audit.run(
+                        "map-put",
+                        map,
+                        () -> Optional.ofNullable(catalog.open(settings)
+                                .put(
+                                        encodeKey(settings, key),
+                                        Contents.encode(
+                                                "map " + map + ", for its values,", settings.valueCodec(), value))),
+                        previous -> previous.isPresent() ? "replaced an entry" : "added an entry")
+                .map(previous -> Contents.text(settings.valueCodec(), previous))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable String remove(String map, String key) {
+        MapSettings settings = catalog.map(map);
+        return audit.run(
+                        "map-remove",
+                        map,
+                        () -> Optional.ofNullable(catalog.open(settings).remove(encodeKey(settings, key))),
+                        previous -> previous.isPresent() ? "removed an entry" : "there was no such entry")
+                .map(previous -> Contents.text(settings.valueCodec(), previous))
+                .orElse(null);
+    }
+
+    private static byte[] encodeKey(MapSettings map, String key) {
+        return Contents.encode("map " + map.name() + ", for its keys,", map.keyCodec(), key);
+    }
+}

@@ -1,0 +1,151 @@
+package io.ngrid.management.service;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.Sample;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.NodeReport;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.NodeView;
+import java.time.Clock;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Implements {@link Monitoring} from the node's published status and its peers' reports. */
+final class NodeMonitoring implements Monitoring {
+    private static final Set<String> READINESS_CHECKS = Set.of("state", "leader");
+
+    private final NodeView view;
+    private final Supplier<List<String>> refusedFiles;
+    private final DuplicateKeys duplicateKeys;
+    private final Clock clock;
+    private final QueueHistory history = new QueueHistory();
+
+    NodeMonitoring(NodeView view, Supplier<List<String>> refusedFiles, DuplicateKeys duplicateKeys, Clock clock) {
+        this.view = view;
+        this.refusedFiles = refusedFiles;
+        this.duplicateKeys = duplicateKeys;
+        this.clock = clock;
+    }
+
+    void sample() {
+        history.add(clock.millis(), queues());
+    }
+
+    @Override
+    public NodeStatus status() {
+        return view.status();
+    }
+
+    @Override
+    public NodeStatus statusNow() {
+        duplicateKeys.refresh();
+        return view.statusNow();
+    }
+
+    @Override
+    public List<HealthCheck> checks() {
+        List<String> refused = refusedFiles();
+        HealthCheck files = new HealthCheck(
+                refused.isEmpty(), "files", refused.isEmpty() ? "accepted" : String.join("; ", refused));
+        return Stream.concat(HealthCheck.of(status()).stream(), Stream.of(files))
+                .toList();
+    }
+
+    /** Like {@link NGridNode#canServe}: a cluster that rejects writes for lack of space must stay reachable, so that consumers can drain it. */
+    @Override
+    public List<HealthCheck> readiness() {
+        NodeStatus status = status();
+        NodeStatus.QuorumView quorums = status.quorums();
+        HealthCheck quorum = new HealthCheck(
+                quorums.writesAllowed() || quorums.isEnough(),
+                "quorum",
+                quorums.heard() + " of " + status.voters().size() + " voters heard");
+        return Stream.concat(
+                        HealthCheck.of(status).stream().filter(check -> READINESS_CHECKS.contains(check.name())),
+                        Stream.of(quorum))
+                .toList();
+    }
+
+    @Override
+    public HealthCheck liveness() {
+        NodeStatus status = status();
+        boolean stopped = status.state() == NodeState.DEGRADED
+                || status.state() == NodeState.REFUSED
+                || status.state() == NodeState.CLOSED;
+        return new HealthCheck(
+                !stopped, "state", status.state() + (status.reason().isEmpty() ? "" : ": " + status.reason()));
+    }
+
+    @Override
+    public List<String> refusedFiles() {
+        return Stream.of(refusedFiles.get(), view.refusedFiles(), duplicateKeys.found())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public List<Finding> findings() {
+        NodeStatus status = status();
+        List<NodeReport> reports = view.reports();
+        return Findings.of(
+                status,
+                Summaries.nodes(status, reports),
+                Summaries.queues(status, Summaries.consumers(status, reports)),
+                refusedFiles(),
+                clock.millis());
+    }
+
+    @Override
+    public List<NodeSummary> nodes() {
+        return Summaries.nodes(status(), view.reports());
+    }
+
+    @Override
+    public List<QueueSummary> queues() {
+        NodeStatus status = status();
+        return Summaries.queues(status, Summaries.consumers(status, view.reports()));
+    }
+
+    @Override
+    public List<MapSummary> maps() {
+        return Summaries.maps(status(), view.managedNode().maps());
+    }
+
+    @Override
+    public List<ConsumerReport> consumers() {
+        return Summaries.consumers(status(), view.reports());
+    }
+
+    @Override
+    public List<Sample> history(String queue) {
+        return history.of(queue);
+    }
+
+    @Override
+    public List<Sample> history() {
+        return history.total();
+    }
+
+    @Override
+    public List<LatencyHistogram> histograms() {
+        return view.histograms();
+    }
+
+    @Override
+    public List<ClusterEvent> events(int max) {
+        if (max < 1) {
+            throw new IllegalArgumentException("the maximum number of events must be at least 1, but is " + max);
+        }
+        return view.events().stream().limit(max).toList();
+    }
+}

@@ -1,0 +1,249 @@
+package io.ngrid.management.service;
+
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementPage;
+import io.ngrid.api.ElementState;
+import io.ngrid.api.QueueElement;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.NodeView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The queue operations of one actor. */
+final class QueueService implements QueueOperations {
+    private final NodeView view;
+    private final Audit audit;
+    private final Catalog catalog;
+
+    QueueService(NodeView view, Audit audit) {
+        this.view = view;
+        this.audit = audit;
+        catalog = new Catalog(view);
+    }
+
+    @Override
+    public Map<String, String> settings(String queue) {
+        Map<String, String> text = SettingsText.of(catalog.queue(queue));
+        // The stored setting is empty if the dead-letter queue has its default name.
+        view.status().queues().stream()
+                .filter(each -> each.name().equals(queue))
+                .forEach(each -> text.put("dead.letters", each.deliveries().deadLetters()));
+        return text;
+    }
+
+    @Override
+    public QueueSettings storedSettings(String queue) {
+        return catalog.queue(queue);
+    }
+
+    @Override
+    public String create(String queue, Map<String, String> settings) {
+        return audit.run("queue-create", queue, () -> {
+            QueueSettings wanted = SettingsText.apply(settings, QueueSettings.of(queue, "string"));
+            boolean existed =
+                    catalog.queues().stream().anyMatch(each -> each.name().equals(queue));
+            view.managedNode().createQueue(wanted);
+            return existed ? "exists already" : "created";
+        });
+    }
+
+    @Override
+    public String set(String queue, Map<String, String> settings) {
+        return audit.run(
+                        "queue-set",
+                        queue,
+                        () -> {
+                            QueueSettings current = catalog.queue(queue);
+                            QueueSettings next = SettingsText.apply(settings, current);
+                            view.managedNode().changeQueue(next);
+                            return new SettingsChange(
+                                    !next.equals(current), SettingsText.of(current), SettingsText.of(next));
+                        },
+                        SettingsChange::detail)
+                .summary();
+    }
+
+    @Override
+    public void delete(String queue, boolean force) {
+        audit.run("queue-delete", queue, () -> {
+            String name = catalog.queue(queue).name();
+            view.managedNode().deleteQueue(name, force);
+            return "deleted";
+        });
+    }
+
+    @Override
+    public void purge(String queue) {
+        audit.run("queue-purge", queue, () -> {
+            DistributedQueue<byte[]> handle = open(queue);
+            long size = view.status().queues().stream()
+                    .filter(each -> each.name().equals(queue))
+                    .mapToLong(each -> each.size()
+                            + each.deliveries().inFlight()
+                            + each.deliveries().delayed())
+                    .sum();
+            handle.clear();
+            return "purged; it held " + Units.count(size, "element");
+        });
+    }
+
+    @Override
+    public long redrive(String queue, long max) {
+        return audit.run(
+                "queue-redrive",
+                queue,
+                () -> open(queue).redrive(max),
+                count -> "requeued " + Units.count(count, "dead letter"));
+    }
+
+    @Override
+    public String pause(String queue) {
+        return audit.run("queue-pause", queue, () -> {
+            open(queue).admin().pause();
+            return "paused";
+        });
+    }
+
+    @Override
+    public String resume(String queue) {
+        return audit.run("queue-resume", queue, () -> {
+            open(queue).admin().resume();
+            return "resumed";
+        });
+    }
+
+    @Override
+    public boolean offer(String queue, String text) {
+        QueueSettings settings = catalog.queue(queue);
+        return audit.run(
+                "queue-offer",
+                queue,
+                () -> catalog.open(settings).offer(Contents.encode("queue " + queue, settings.codec(), text)),
+                added -> added ? "offered" : "not offered: the queue is full");
+    }
+
+    @Override
+    public @Nullable String poll(String queue) {
+        QueueSettings settings = catalog.queue(queue);
+        return audit.run(
+                        "queue-poll",
+                        queue,
+                        () -> Optional.ofNullable(catalog.open(settings).poll()),
+                        head -> head.isPresent() ? "removed the head" : "no element is available")
+                .map(head -> Contents.text(settings.codec(), head))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable String peek(String queue) {
+        QueueSettings settings = catalog.queue(queue);
+        return Contents.textOrNull(settings.codec(), catalog.open(settings).peek());
+    }
+
+    @Override
+    public List<String> browse(String queue, long offset, int max) {
+        QueueSettings settings = catalog.queue(queue);
+        return catalog.open(settings).browse(offset, max).stream()
+                .map(body -> Contents.text(settings.codec(), body))
+                .toList();
+    }
+
+    @Override
+    public List<HeldElement> held(String queue) {
+        return view.held(catalog.queue(queue).name());
+    }
+
+    @Override
+    public List<DeadLetter> deadLetters(String queue, long fromSequence, int max) {
+        return open(queue).deadLetters(fromSequence, max);
+    }
+
+    @Override
+    public Page elements(String queue, ElementState state, long fromSequence, int max) {
+        QueueSettings settings = catalog.queue(queue);
+        ElementPage<byte[]> page = catalog.open(settings).admin().list(state, fromSequence, max);
+        return new Page(
+                page.elements().stream()
+                        .map(element -> show(settings, element, PREVIEW_LENGTH))
+                        .toList(),
+                page.next().orElse(-1));
+    }
+
+    @Override
+    public ElementView element(String queue, long sequence) {
+        QueueSettings settings = catalog.queue(queue);
+        return show(
+                settings,
+                catalog.open(settings).admin().get(sequence).orElseThrow(() -> missing(queue, sequence)),
+                CONTENT_LENGTH);
+    }
+
+    @Override
+    public String deleteElement(String queue, long sequence) {
+        return audit.run("element-delete", target(queue, sequence), () -> {
+            if (!open(queue).admin().delete(sequence)) {
+                throw missing(queue, sequence);
+            }
+            return "deleted";
+        });
+    }
+
+    @Override
+    public String retryElement(String queue, long sequence) {
+        return audit.run("element-retry", target(queue, sequence), () -> {
+            open(queue).admin().retry(sequence);
+            return "requeued";
+        });
+    }
+
+    @Override
+    public String deliverElement(String queue, long sequence) {
+        return audit.run("element-deliver", target(queue, sequence), () -> {
+            open(queue).admin().deliverNow(sequence);
+            return "ready";
+        });
+    }
+
+    @Override
+    public String moveElement(String queue, long sequence, String target) {
+        return audit.run(
+                "element-move",
+                target(queue, sequence),
+                () -> "moved to " + target + " as sequence "
+                        + open(queue).admin().move(sequence, target));
+    }
+
+    private DistributedQueue<byte[]> open(String queue) {
+        return catalog.open(catalog.queue(queue));
+    }
+
+    private ElementView show(QueueSettings queue, QueueElement<byte[]> element, int maxLength) {
+        byte[] body = element.bytes();
+        return new ElementView(
+                element.sequence(),
+                element.state(),
+                element.attempts(),
+                element.age().map(Duration::toMillis).orElse(-1L),
+                element.remaining().map(Duration::toMillis).orElse(-1L),
+                element.node().orElse(""),
+                element.reason().orElse(""),
+                Contents.show(queue.codec(), body, () -> view.describeElement(queue.name(), body), maxLength));
+    }
+
+    private static String target(String queue, long sequence) {
+        return queue + "#" + sequence;
+    }
+
+    private static NotFoundException missing(String queue, long sequence) {
+        return new NotFoundException("queue " + queue + " has no element with sequence " + sequence
+                + "; it may have been consumed, moved or deleted");
+    }
+}

@@ -1,0 +1,16 @@
+package io.ngrid.management.service;
+
+import java.util.Map;
+
+/** The result of changing a queue's or map's settings. */
+record SettingsChange(boolean changed, Map<String, String> before, Map<String, String> after) {
+    /** For the caller. Scripts match this text. */
+    String summary() {
+        return changed ? "changed" : "nothing to change";
+    }
+
+    /** For the audit trail. */
+    String detail() {
+        return (summary() + " " + SettingsText.differences(before, after)).strip();
+    }
+}
