@@ -40,6 +40,8 @@ record ArchitectureRules(String base) {
             Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it embeds copies of both
             Map.entry("management", List.of("api", "spi")),
             Map.entry("shell", List.of("api", "spi")),
+            Map.entry("metrics", List.of("api", "spi")),
+            Map.entry("console", List.of("api", "spi")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 

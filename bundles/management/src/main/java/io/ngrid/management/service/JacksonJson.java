@@ -28,7 +28,7 @@ final class JacksonJson implements Json {
         static final ObjectMapper MAPPER = JsonMapper.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .disable(MapperFeature.AUTO_DETECT_IS_GETTERS, MapperFeature.AUTO_DETECT_GETTERS)
+                .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .addModule(new SimpleModule()
                         .addSerializer(NodeId.class, ToStringSerializer.instance)
                         .addSerializer(Path.class, ToStringSerializer.instance)

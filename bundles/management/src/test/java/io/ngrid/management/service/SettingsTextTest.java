@@ -1,0 +1,71 @@
+package io.ngrid.management.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SettingsTextTest {
+    private static final QueueSettings PLAIN = QueueSettings.of("q", "string");
+    private static final Map<String, String> ALL = Map.of(
+            "codec",
+            "kryo",
+            "classes",
+            "a.B, a.C",
+            "capacity",
+            "5",
+            "capacity.bytes",
+            "2048",
+            "full.policy",
+            "drop-oldest",
+            "element.ttl",
+            "90m",
+            "max.deliveries",
+            "3",
+            "dead.letters",
+            "failed",
+            "order",
+            "strict");
+
+    @Test
+    void readsWhatItWrites() {
+        assertThat(SettingsText.of(SettingsText.apply(ALL, PLAIN))).isEqualTo(ALL);
+        assertThat(SettingsText.of(SettingsText.apply(SettingsText.of(PLAIN), PLAIN)))
+                .isEqualTo(SettingsText.of(PLAIN));
+        Map<String, String> map = Map.of(
+                "key.codec", "bytes", "key.classes", "", "value.codec", "kryo", "value.classes", "a.B", "ttl", "2d");
+        assertThat(SettingsText.of(SettingsText.apply(map, MapSettings.of("m", "string", "string"))))
+                .isEqualTo(map);
+    }
+
+    @Test
+    void noneClearsALimitAndOtherSettingsAreKept() {
+        QueueSettings limited = SettingsText.apply(ALL, PLAIN);
+        QueueSettings cleared = SettingsText.apply(
+                Map.of("capacity", "none", "capacity.bytes", "none", "element.ttl", "none"), limited);
+        assertThat(cleared)
+                .isEqualTo(new QueueSettings(
+                        "q",
+                        "kryo",
+                        limited.classes(),
+                        Long.MAX_VALUE,
+                        FullPolicy.DROP_OLDEST,
+                        new DeliverySettings(3, null, null, true, "failed")));
+    }
+
+    @Test
+    void errorsNameTheKeyAndTheAllowedValues() {
+        assertThatThrownBy(() -> SettingsText.apply(Map.of("ttl", "1h"), PLAIN))
+                .hasMessageStartingWith("there is no setting ttl; allowed: codec, classes, capacity,");
+        assertThatThrownBy(() -> SettingsText.apply(Map.of("element.ttl", "soon"), PLAIN))
+                .hasMessage(
+                        "element.ttl soon is not allowed; allowed: a whole number with the unit s, m, h or d, as in 1h, or none");
+        assertThatThrownBy(() -> SettingsText.apply(Map.of("classes", ""), SettingsText.apply(ALL, PLAIN)))
+                .hasMessageContaining("cannot be removed");
+    }
+}
