@@ -99,7 +99,7 @@ class FeatureLevelTest {
                 knownLevel,
                 InstantSource.system());
         RunningNode node = new RunningNode(config, dependencies);
-        engines[number - 1] = node.engine;
+        engines[number - 1] = node.parts.engine;
         nodes[number - 1] = null;
         node.start();
         nodes[number - 1] = node;

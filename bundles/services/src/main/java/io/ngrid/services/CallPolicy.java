@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueAdmin;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
@@ -54,6 +55,10 @@ enum CallPolicy {
                 poll(Duration) poll(long,TimeUnit) pollBatch(int,Duration)""");
         TIMED_WITH_LEASE.assign(queue, "receive(Duration,Duration) receive(int,Duration,Duration)");
         NO_RETRY.assign(queue, "redrive(long)");
+        VIEW.assign(queue, "admin()");
+        RETRY.assign(QueueAdmin.class, """
+                list(ElementState,long,int) get(long) delete(long) retry(long) deliverNow(long) move(long,String)
+                pause() resume() isPaused()""");
         TRANSFER.assign(queue, "drainTo(Collection) drainTo(Collection,int)");
 
         for (Class<?> collection : List.of(queue, Set.class, Collection.class)) {

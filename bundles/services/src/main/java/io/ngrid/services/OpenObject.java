@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.consumer.BundleAware;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleReference;
@@ -29,7 +30,12 @@ final class OpenObject<S> implements CallTarget {
         if (current != null && current.node() == node && current.agreed() == agreed) {
             return current.object();
         }
-        Object object = grid.kind().open(node, agreed.settings(), agreed.file(), client);
+        Object object = grid.kind()
+                .open(
+                        node instanceof BundleAware aware ? aware.forBundle(client.bundle()) : node,
+                        agreed.settings(),
+                        agreed.file(),
+                        client);
         opened = new Opened<>(node, agreed, object);
         return object;
     }

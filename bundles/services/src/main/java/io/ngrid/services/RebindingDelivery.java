@@ -6,6 +6,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.consumer.TimedDelivery;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param <E> the type of the element
  */
-final class RebindingDelivery<E> implements Delivery<E> {
+final class RebindingDelivery<E> implements Delivery<E>, TimedDelivery {
     private final Delivery<E> received;
     private final Delivery<E> proxy;
 
@@ -125,5 +126,12 @@ final class RebindingDelivery<E> implements Delivery<E> {
     @Override
     public String toString() {
         return received.toString();
+    }
+
+    @Override
+    public void handlingStarted(long nowNanos) {
+        if (received instanceof TimedDelivery timed) {
+            timed.handlingStarted(nowNanos);
+        }
     }
 }

@@ -17,6 +17,7 @@ package io.ngrid.spi;
  * <tr><td>5</td><td>batched reads and read responses</td></tr>
  * <tr><td>6</td><td>downtime counts as log time; online restore and import of all state; dead letters for elements that
  * expire during a retry wait; paged redrive</td></tr>
+ *   <tr><td>7</td><td>operations on single elements; pausing</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -50,11 +51,14 @@ public final class FeatureLevel {
     /** Single elements can be listed and changed, and queues paused. */
     public static final int ELEMENTS = 7;
 
-    /** Nodes exchange reports and events, and forward administrative operations to the leader. */
+    /**
+     * Nodes exchange reports and events, and forward administrative operations to the leader. Unlike the other
+     * features, this needs only the two nodes concerned to support the level, since it never reaches the log.
+     */
     public static final int MANAGEMENT = 7;
 
     /** The highest level that this version supports. */
-    public static final int LATEST = 6;
+    public static final int LATEST = 7;
 
     private FeatureLevel() {}
 

@@ -435,6 +435,13 @@ final class NettyTransport implements Transport {
     }
 
     @Override
+    public long certificateExpiryMillis() {
+        Mesh current = mesh;
+        NodeTls tls = current == null ? null : current.security().tls();
+        return tls == null ? 0 : tls.expires().toEpochMilli();
+    }
+
+    @Override
     public long failedHandshakes() {
         Mesh current = mesh;
         return current == null ? 0 : current.security().throttle().failures();

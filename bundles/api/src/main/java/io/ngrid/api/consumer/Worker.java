@@ -51,6 +51,9 @@ record Worker<E>(
             thread.exit();
             return;
         }
+        if (held.delivery() instanceof TimedDelivery timed) {
+            timed.handlingStarted(now);
+        }
         TrackingDelivery<E> tracking = new TrackingDelivery<>(held.delivery());
         Failure failure = null;
         try {

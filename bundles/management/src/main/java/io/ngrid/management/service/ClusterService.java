@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.admin.ClusterOperations;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;

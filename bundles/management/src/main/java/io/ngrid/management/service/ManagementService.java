@@ -7,6 +7,7 @@ import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -76,17 +77,17 @@ public final class ManagementService implements Management, AutoCloseable {
 
     @Override
     public ClusterOperations cluster(Actor actor) {
-        return new ClusterService(view, new Audit(view, actor));
+        return new ClusterService(view, new Audit(view::audit, actor));
     }
 
     @Override
     public QueueOperations queues(Actor actor) {
-        return new QueueService(view, new Audit(view, actor));
+        return new QueueService(view, new Audit(view::audit, actor));
     }
 
     @Override
     public MapOperations maps(Actor actor) {
-        return new MapService(view, new Audit(view, actor));
+        return new MapService(view, new Audit(view::audit, actor));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Versioned;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Map;

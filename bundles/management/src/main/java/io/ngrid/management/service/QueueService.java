@@ -9,6 +9,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.NodeView;
 import java.time.Duration;

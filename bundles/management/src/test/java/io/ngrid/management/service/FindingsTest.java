@@ -84,7 +84,7 @@ class FindingsTest {
     void consumerOnAnyConnectedNodeCounts() {
         queue("orders", 5, 0, 30_000, false);
         assertThat(codes()).containsExactly("no-consumer");
-        report("node-2", 1, 100 * GIB, 0, List.of(new ConsumerReport("orders", "node-2", "shop", 1, 0, Latency.NONE)));
+        report("node-2", 1, 100 * GIB, 0, List.of(new ConsumerReport("orders", "node-2", "shop", 0, Latency.NONE)));
         assertThat(codes()).isEmpty();
         disconnected.add("node-2");
         assertThat(codes()).containsExactly("node-unreachable", "no-consumer");
@@ -101,7 +101,7 @@ class FindingsTest {
     void distinguishesStalledFromPausedQueues() {
         queue("a", 5, 0, 300_000, false);
         queue("b", 5, 2, 300_000, true);
-        report("node-2", 1, 100 * GIB, 0, List.of(new ConsumerReport("a", "node-2", "shop", 1, 0, Latency.NONE)));
+        report("node-2", 1, 100 * GIB, 0, List.of(new ConsumerReport("a", "node-2", "shop", 0, Latency.NONE)));
         assertThat(findings())
                 .extracting(Finding::name, Finding::code)
                 .containsExactly(tuple("a", "stalled"), tuple("b", "paused"), tuple("b", "dead-letters"));

@@ -5,6 +5,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -109,6 +111,10 @@ final class ClusterLoader implements ContentSink {
                     name, codec, saved.classes(), current.capacity(), current.fullPolicy(), current.deliveries());
         }
         define(settings.define(saved, next.level(), existing));
+        if (next.paused() && !onlyDeadLetters) { // before its elements arrive, so that no consumer takes one
+            execute(new ElementAction.Pause(name, true));
+            notes.add(section + " is paused, as it was saved: resume it with ngrid:queue-resume " + name);
+        }
     }
 
     /** Exports without a header, and backups below feature level 4, contain dead letters as a separate queue. */

@@ -314,13 +314,14 @@ public final class SavedGrid implements AutoCloseable {
                     state.level(),
                     queue.totalSize(),
                     state.counts(queue).dead(),
-                    renamed ? null : queue.deadLetters()));
+                    renamed ? null : queue.deadLetters(),
+                    queue.deliveries().paused()));
             bodies(queue.created(), withState);
         } else if (origin != null && !renamed) {
-            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.totalSize(), name));
+            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.totalSize(), name, false));
             bodies(queue, withState);
         } else {
-            to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null));
+            to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null, false));
             bodies(queue, (sequence, body) -> to.element(SavedElement.plain(body)));
         }
     }

@@ -29,7 +29,8 @@ public final class Failures {
             case STORAGE_FULL -> new StorageFullException("not executed: " + message);
             case NOT_ALLOWED -> new IllegalArgumentException(message);
             case SUPERSEDED -> new OutcomeUnknownException("outcome unknown: " + message);
-            case UNKNOWN_NAME, BAD_COMMAND, NOT_EMPTY -> new NotExecutedException("not executed: " + message);
+            case UNKNOWN_NAME, BAD_COMMAND, NOT_EMPTY, WRONG_STATE ->
+                new NotExecutedException("not executed: " + message);
         };
     }
 
@@ -82,7 +83,7 @@ public final class Failures {
      * Rejects a feature that needs a higher feature level. Passes while the level is unknown: the call then waits for a
      * leader first.
      */
-    static void requireLevel(GridClient client, int level, int needed, String feature) {
+    public static void requireLevel(GridClient client, int level, int needed, String feature) {
         if (level != GridClient.UNKNOWN && level < needed) {
             String olderNodes = client.olderNodes();
             throw new NotExecutedException("not executed: the cluster is at feature level " + level + ", which lacks "

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * that limits depend on deliberately have no default.
  */
 public sealed interface Action
-        permits CatalogAction, QueueAction, DeliveryAction, MapAction, CompositeAction, RestoreAction {
+        permits CatalogAction, QueueAction, DeliveryAction, ElementAction, MapAction, CompositeAction, RestoreAction {
     /** The feature level that introduced {@link QueueAction.Move} and the actions that delete or redefine queues and maps. */
     int SECOND_LEVEL = 1;
 
@@ -26,6 +26,8 @@ public sealed interface Action
         QueueAction.Handler queues();
 
         DeliveryAction.Handler deliveries();
+
+        ElementAction.Handler elements();
 
         MapAction.Handler maps();
 

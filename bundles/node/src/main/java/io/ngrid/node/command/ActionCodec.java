@@ -45,7 +45,12 @@ public final class ActionCodec {
         ATOMICALLY(40, FeatureLevel.DELIVERIES, ALONE),
         ADD_DEAD_LETTERS(41, FeatureLevel.DELIVERIES, ALONE),
         PUT_WITH_TTL(42, FeatureLevel.DELIVERIES, ALONE),
-        REDRIVE_PAGE(48, FeatureLevel.PAGED_REDRIVE, ALONE);
+        REDRIVE_PAGE(48, FeatureLevel.PAGED_REDRIVE, ALONE),
+        DELETE_ELEMENT(49, FeatureLevel.ELEMENTS, ALONE),
+        RETRY_ELEMENT(50, FeatureLevel.ELEMENTS, ALONE),
+        DELIVER_ELEMENT(51, FeatureLevel.ELEMENTS, ALONE),
+        MOVE_ELEMENT(52, FeatureLevel.ELEMENTS, ALONE),
+        PAUSE(53, FeatureLevel.ELEMENTS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -128,6 +133,11 @@ public final class ActionCodec {
             case REDRIVE_PAGE -> new DeliveryAction.RedrivePage(in.string(), in.integer(), in.varint(), in.varint());
             case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
             case ADD_DEAD_LETTERS -> new DeliveryAction.AddDeadLetters(in.string(), in.arrays(), in.string());
+            case DELETE_ELEMENT -> new ElementAction.Delete(in.string(), in.varint());
+            case RETRY_ELEMENT -> new ElementAction.Retry(in.string(), in.varint());
+            case DELIVER_ELEMENT -> new ElementAction.DeliverNow(in.string(), in.varint());
+            case MOVE_ELEMENT -> new ElementAction.Move(in.string(), in.varint(), in.varint(), in.string(), in.bytes());
+            case PAUSE -> new ElementAction.Pause(in.string(), in.bool());
             case PUT_WITH_TTL -> putWithTtl(in);
             case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));
             case ATOMICALLY ->

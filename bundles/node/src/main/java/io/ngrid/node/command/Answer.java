@@ -1,5 +1,6 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,13 +9,67 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Answer {
     record Count(long value) implements Answer {}
 
+    /** An answer to which the responder adds the bodies of elements. */
+    sealed interface WithBodies extends Answer {
+        /** The creation index of the queue. */
+        long queue();
+
+        List<Long> sequences();
+
+        /** The answer for the first elements only, if their bodies fill the response. */
+        WithBodies first(int count);
+    }
+
     /**
      * References to elements. The responder reads their bodies from the body store.
      *
      * @param queue creation index of the queue
      * @param sequences the elements' sequences, in order
      */
-    record Elements(long queue, List<Long> sequences) implements Answer {}
+    record Elements(long queue, List<Long> sequences) implements WithBodies {
+        @Override
+        public Elements first(int count) {
+            return new Elements(queue, sequences.subList(0, count));
+        }
+    }
+
+    /**
+     * A page of elements with their delivery state. It can be short or empty although more follow.
+     *
+     * @param next the sequence at which to continue, or {@link #END}
+     */
+    record Listing(long queue, List<Item> items, long next) implements WithBodies {
+        public static final long END = Long.MAX_VALUE;
+
+        @Override
+        public List<Long> sequences() {
+            return items.stream().map(Item::sequence).toList();
+        }
+
+        @Override
+        public Listing first(int count) {
+            return count == items.size()
+                    ? this
+                    : new Listing(
+                            queue, items.subList(0, count), items.get(count).sequence());
+        }
+    }
+
+    /**
+     * An element of a {@link Listing}.
+     *
+     * @param ageNanos the time since it was offered or dead-lettered; -1 if unknown
+     * @param remainingNanos the remaining delay or lease; -1 if it has neither
+     * @param reason null unless it is a dead letter
+     */
+    record Item(
+            long sequence,
+            ElementState state,
+            int attempts,
+            long ageNanos,
+            long remainingNanos,
+            @Nullable String node,
+            @Nullable String reason) {}
 
     record Queue(QueueSettings settings, long size) implements Answer {}
 

@@ -13,6 +13,7 @@ public final class AnswerCodec {
     private static final int QUEUE_WITH_DELIVERIES = 7;
     private static final int DELIVERIES = 8;
     private static final int LETTERS = 9;
+    private static final int LISTING = 10;
 
     private AnswerCodec() {}
 
@@ -43,6 +44,9 @@ public final class AnswerCodec {
         } else if (answer instanceof Answer.DeadLetters letters) {
             out.u8(LETTERS);
             write(out, letters);
+        } else if (answer instanceof Answer.Listing listing) {
+            out.u8(LISTING);
+            write(out, listing);
         } else if (answer instanceof Answer.Failed failed) {
             out.u8(FAILED);
             out.u8(failed.reason().code());
@@ -63,6 +67,21 @@ public final class AnswerCodec {
             out.varint(lease.attempts());
             out.varint(lease.remainingNanos());
         }
+    }
+
+    private static void write(ByteWriter out, Answer.Listing listing) {
+        out.varint(listing.queue());
+        out.varint(listing.items().size());
+        for (Answer.Item item : listing.items()) {
+            out.varint(item.sequence());
+            out.u8(QueryCodec.code(item.state()));
+            out.varint(item.attempts());
+            out.varint(item.ageNanos());
+            out.varint(item.remainingNanos());
+            out.optionalString(item.node());
+            out.optionalString(item.reason());
+        }
+        out.varint(listing.next());
     }
 
     private static void write(ByteWriter out, Answer.DeadLetters letters) {
@@ -92,6 +111,7 @@ public final class AnswerCodec {
                 new Answer.Deliveries(
                         in.string(), QueueCounts.read(in), in.varint(), in.list(in.varint(), AnswerCodec::lease));
             case LETTERS -> new Answer.DeadLetters(in.list(in.varint(), AnswerCodec::deadLetter));
+            case LISTING -> new Answer.Listing(in.varint(), in.list(in.varint(), AnswerCodec::item), in.varint());
             case VALUE -> new Answer.Value(in.optionalBytes(), in.varint());
             case PAGE -> page(in.arrays(), in.arrays(), in.longs());
             case FAILED -> new Answer.Failed(ResultCodec.reason(in), in.string());
@@ -113,5 +133,16 @@ public final class AnswerCodec {
                     + versions.size() + " versions");
         }
         return new Answer.Page(keys, values, versions);
+    }
+
+    private static Answer.Item item(ByteReader in) {
+        return new Answer.Item(
+                in.varint(),
+                QueryCodec.state(in),
+                in.integer(),
+                in.varint(),
+                in.varint(),
+                in.optionalString(),
+                in.optionalString());
     }
 }

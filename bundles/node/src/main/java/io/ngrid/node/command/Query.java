@@ -1,5 +1,6 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.ElementState;
 import org.jspecify.annotations.Nullable;
 
 /** A read of the replicated state. The response is an {@link Answer}. */
@@ -11,7 +12,7 @@ public sealed interface Query {
 
     /** Whether the answer contains ages or remaining times, and so depends on when it is evaluated. */
     default boolean isTimeDependent() {
-        return this instanceof Deliveries || this instanceof DeadLetters;
+        return this instanceof Deliveries || this instanceof DeadLetters || this instanceof Listing;
     }
 
     /** A read of one queue. */
@@ -33,6 +34,9 @@ public sealed interface Query {
     /** Up to {@code max} elements starting at a sequence, as {@link Answer.Elements}. Used by iterators. */
     record BrowseFrom(String queue, long sequence, int max) implements OnQueue {}
 
+    /** Whether a queue is paused, as an {@link Answer.Count} of 1 or 0. Requires feature level 7. */
+    record Paused(String queue) implements OnQueue {}
+
     /** The settings and size of a queue, as an {@link Answer.Queue}. */
     record QueueInfo(String queue) implements OnQueue {}
 
@@ -46,6 +50,13 @@ public sealed interface Query {
      * @param queue name of the dead-letter queue
      */
     record DeadLetters(String queue, long sequence, int max) implements OnQueue {}
+
+    /**
+     * Up to {@code max} elements in a state, starting at a sequence, as an {@link Answer.Listing}. Requires feature level 7.
+     *
+     * @param state null for the one element with this sequence, in any state
+     */
+    record Listing(String queue, @Nullable ElementState state, long sequence, int max) implements OnQueue {}
 
     /** The value of a key, as an {@link Answer.Value}. */
     record Get(String map, byte[] key) implements OnMap {

@@ -1,5 +1,7 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.ElementState;
+
 /** Binary encoding of a {@link Query}. The codes are part of the wire format, so never reuse one. */
 public final class QueryCodec {
     private static final int QUEUE_SIZE = 1;
@@ -11,6 +13,8 @@ public final class QueryCodec {
     private static final int MAP_PAGE = 7;
     private static final int DELIVERIES = 8;
     private static final int LETTERS = 9;
+    private static final int LISTING = 10;
+    private static final int PAUSED = 11;
 
     private QueryCodec() {}
 
@@ -51,6 +55,19 @@ public final class QueryCodec {
             out.string(letters.queue());
             out.varint(letters.sequence());
             out.varint(letters.max());
+        } else if (query instanceof Query.Paused paused) {
+            out.u8(PAUSED);
+            out.string(paused.queue());
+        } else if (query instanceof Query.Listing listing) {
+            out.u8(LISTING);
+            out.string(listing.queue());
+            ElementState state = listing.state();
+            out.bool(state != null);
+            if (state != null) {
+                out.u8(code(state));
+            }
+            out.varint(listing.sequence());
+            out.varint(listing.max());
         } else {
             throw new IllegalStateException("no encoding for " + query.getClass());
         }
@@ -73,7 +90,22 @@ public final class QueryCodec {
             case MAP_PAGE -> new Query.MapPage(in.string(), in.optionalBytes(), in.integer());
             case DELIVERIES -> new Query.Deliveries(in.string());
             case LETTERS -> new Query.DeadLetters(in.string(), in.varint(), in.integer());
+            case PAUSED -> new Query.Paused(in.string());
+            case LISTING -> new Query.Listing(in.string(), in.bool() ? state(in) : null, in.varint(), in.integer());
             default -> throw new IllegalArgumentException("unknown query code " + code);
         };
+    }
+
+    static int code(ElementState state) {
+        return switch (state) {
+            case READY -> 1;
+            case DELAYED -> 2;
+            case IN_FLIGHT -> 3;
+            case DEAD -> 4;
+        };
+    }
+
+    static ElementState state(ByteReader in) {
+        return in.constant("element state", ElementState.values(), QueryCodec::code);
     }
 }

@@ -166,7 +166,9 @@ public sealed interface Result {
         /** The producer has moved on to a higher sequence, so the outcome of this one is unknown [Q18]. */
         SUPERSEDED(8),
         /** There are too many producers [Q18]. */
-        TOO_MANY(9);
+        TOO_MANY(9),
+        /** The element does not exist, or its state or its destination does not allow the action. */
+        WRONG_STATE(10);
 
         private final int code;
 

@@ -19,6 +19,7 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.IncomingSnapshot;
@@ -416,5 +417,10 @@ final class GroupSupervisor implements GroupHost {
     @Override
     public void complete(Applier.AppliedCommand command) {
         node.proxy().onApplied(command.entry().payload(), command.outcome(), node.now());
+    }
+
+    @Override
+    public void flushed(ChangeLog.FlushStats stats, long now) {
+        node.meters.flushed(stats, now);
     }
 }

@@ -14,8 +14,10 @@ import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
+import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageOptions;
@@ -25,6 +27,7 @@ import io.ngrid.spi.transport.TransportOptions;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,7 @@ final class NodeContext implements ProxyLink.Host {
     final Lane loop;
     final Connections connections = new Connections();
     final PeerTracker peers = new PeerTracker();
+    final NodeMeters meters = new NodeMeters();
     final ConfiguredPeers configuredPeers;
     final HandshakeIdentity identity;
     final PublishedState published;
@@ -48,6 +52,9 @@ final class NodeContext implements ProxyLink.Host {
     final LeadershipTransferTracker transfers;
     final UpgradeCoordinator upgrades;
     final MembershipController membership;
+
+    /** Receives management messages on the event loop, and must not block. */
+    volatile BiConsumer<NodeId, byte[]> management = (from, body) -> {};
 
     private @Nullable Storage storage;
     private volatile @Nullable Transport transport;
@@ -117,7 +124,11 @@ final class NodeContext implements ProxyLink.Host {
 
     @Override
     public boolean send(NodeId to, Message message) {
-        return transport != null && transport.send(to, message);
+        boolean sent = transport != null && transport.send(to, message);
+        if (sent && message instanceof ReplicationRequest request) {
+            meters.sent(to, request, this::now);
+        }
+        return sent;
     }
 
     void disconnect(Member peer) {
@@ -207,5 +218,10 @@ final class NodeContext implements ProxyLink.Host {
     @Override
     public long now() {
         return dependencies.lanes().nanoTime();
+    }
+
+    @Override
+    public NodeMeters meters() {
+        return meters;
     }
 }

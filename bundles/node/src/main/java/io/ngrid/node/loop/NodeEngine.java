@@ -1,6 +1,7 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.session.ClientProxy;
@@ -10,6 +11,7 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.status.StatusBuilder;
+import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -307,5 +310,20 @@ public final class NodeEngine implements EventLoopClient.Inbox {
 
     public NodeOperations operations() {
         return operations;
+    }
+
+    public NodeMeters meters() {
+        return node.meters;
+    }
+
+    /** See {@link Transport#certificateExpiryMillis}. */
+    public long certificateExpiryMillis() {
+        Transport transport = node.transport();
+        return transport == null ? 0 : transport.certificateExpiryMillis();
+    }
+
+    /** Sets the receiver of management messages. It runs on the event loop and must not block. */
+    public void onManagement(BiConsumer<NodeId, byte[]> receiver) {
+        node.management = receiver;
     }
 }

@@ -5,7 +5,9 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageReport;
@@ -95,7 +97,7 @@ public final class NodeOperations {
         boolean open = node.loop.execute(() -> {
             try {
                 operation.accept(result);
-            } catch (IllegalStateException e) {
+            } catch (IllegalStateException | NodeClosedException e) {
                 result.completeExceptionally(e);
             }
         });
@@ -111,7 +113,8 @@ public final class NodeOperations {
             throw new IllegalStateException("the cluster has no leader now: " + supervisor.reason());
         }
         if (!self.equals(group.leader())) {
-            throw new IllegalStateException(group.leader() + " is the leader: run the command there");
+            throw new IllegalStateException(
+                    group.leader() + " has become the leader; nothing was changed, so run the command again");
         }
         return group;
     }
@@ -266,6 +269,18 @@ public final class NodeOperations {
                         },
                         result);
             }
+        });
+    }
+
+    /** Sends a management message, and fails if it was not sent. An older release would close the connection on receiving one. */
+    public CompletableFuture<Boolean> send(NodeId to, byte[] body) {
+        return submit(result -> {
+            if (!node.upgrades.supports(to, FeatureLevel.MANAGEMENT)) {
+                throw new IllegalStateException(
+                        to
+                                + " is the leader, and it or this node runs a release that cannot forward commands: run the command there");
+            }
+            result.complete(node.send(to, new ManagementMessage(body)));
         });
     }
 }

@@ -10,7 +10,9 @@ import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
@@ -82,6 +84,7 @@ final class PeerDispatcher implements TransportListener {
     private void onDisconnected(Member peer) {
         node.connections.disconnected(peer);
         node.peers.disconnected(peer);
+        node.meters.disconnected(peer.node());
         node.membership.onConnectionChange(peer, node.now());
         node.link().disconnected(peer);
         supervisor.formation.handle(new FormationEvent.Disconnected(peer));
@@ -91,6 +94,12 @@ final class PeerDispatcher implements TransportListener {
     }
 
     private void onMessage(Member from, Message message, long now) {
+        if (message instanceof ManagementMessage management) { // also for a degraded node, whose operator needs it most
+            if (node.connections.isConnected(from)) {
+                node.management.accept(from.node(), management.body());
+            }
+            return;
+        }
         boolean isResponse = message instanceof ClientResponse;
         if (!node.connections.isConnected(from) || (supervisor.lifecycle.isRemoved() && !isResponse)) {
             return;
@@ -98,6 +107,8 @@ final class PeerDispatcher implements TransportListener {
         if (message instanceof Heartbeat heartbeat) {
             node.peers.onHeartbeat(from, heartbeat, now);
             node.membership.onHeartbeat(from, heartbeat);
+        } else if (message instanceof ReplicationAck ack) {
+            node.meters.acknowledged(from.node(), ack, now);
         }
         ProxyLink link = node.link();
         if (message instanceof FormationNotice notice) {

@@ -6,6 +6,7 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     /** The node that the link belongs to. */
     interface Host {
+        NodeMeters meters();
+
         /** This node, with its current storage ID. */
         Member self();
 
@@ -223,5 +226,10 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     /** Whether any message is waiting for buffer space. */
     boolean isBackpressured() {
         return !requests.isEmpty() || !responses.values().stream().allMatch(Outbox::isEmpty);
+    }
+
+    @Override
+    public void measured(boolean write, long nanos, long now) {
+        (write ? node.meters().writes : node.meters().reads).record(nanos, now);
     }
 }

@@ -61,7 +61,7 @@ public sealed interface Response {
      * The answer to a read.
      *
      * @param read the ID that the proxy has assigned to the read
-     * @param bodies the bodies of {@link Answer.Elements}, in order; otherwise empty
+     * @param bodies the bodies of {@link Answer.WithBodies}, in order; otherwise empty
      * @param index every write acknowledged before the read arrived is at or below this index [L1]; 0 if not reported,
      *     as by earlier versions
      */

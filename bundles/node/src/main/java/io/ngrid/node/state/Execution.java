@@ -5,6 +5,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
@@ -173,6 +174,11 @@ final class Execution implements Action.Executor {
     @Override
     public DeliveryAction.Handler deliveries() {
         return deliveries;
+    }
+
+    @Override
+    public ElementAction.Handler elements() {
+        return new ElementExecution(this, queueExecution);
     }
 
     @Override

@@ -58,6 +58,12 @@ final class QueryEvaluator {
             return from(queue, browse.sequence(), browse.max());
         } else if (query instanceof Query.QueueInfo) {
             return new Answer.Queue(queue.settings(), queue.size());
+        } else if (query instanceof Query.Listing listing) {
+            return listing.max() < 1
+                    ? invalid("at most " + listing.max() + " elements")
+                    : ElementQueries.list(state, queue, listing);
+        } else if (query instanceof Query.Paused) {
+            return new Answer.Count(queue.deliveries().paused() ? 1 : 0);
         } else if (query instanceof Query.Deliveries) {
             return DeliveryQueries.deliveries(state, queue);
         }

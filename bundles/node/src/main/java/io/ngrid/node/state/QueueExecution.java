@@ -87,7 +87,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     /** Appends elements, which become ready after the delay if it is not 0. */
-    private Result offer(QueueState queue, List<byte[]> elements, long delay) {
+    Result offer(QueueState queue, List<byte[]> elements, long delay) {
         int count = elements.size();
         if (count == 0) {
             return Execution.invalid("an offer without elements");
@@ -168,7 +168,7 @@ final class QueueExecution implements QueueAction.Handler {
                 : queue.with(queue.deliveries().with(sequence, record));
     }
 
-    private static Result rejectOffer(QueueState queue) {
+    static Result rejectOffer(QueueState queue) {
         return Execution.rejected(
                 Reason.NOT_ALLOWED,
                 "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()

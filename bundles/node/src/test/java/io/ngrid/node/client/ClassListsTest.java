@@ -78,7 +78,8 @@ class ClassListsTest {
     }
 
     private <E> ClusterQueue<E> queue(QueueSettings settings, Codec<E> codec) {
-        return new ClusterQueue<>(settings, codec, grid.client, grid.timeoutNanos, (worker, listener) -> {});
+        return new ClusterQueue<>(
+                settings, codec, grid.client, grid.timeoutNanos, (worker, listener) -> {}, Application.UNTRACKED);
     }
 
     private <T> ClusterMap<T, T> map(Codec<T> keys, Codec<T> values) {
@@ -93,7 +94,8 @@ class ClassListsTest {
                 return grid.watch;
             }
         };
-        return new ClusterMap<>(MAP, keys, values, grid.client, local, grid.timeoutNanos);
+        return new ClusterMap<>(
+                MAP, keys, values, grid.client, local, grid.timeoutNanos, Application.UNTRACKED.audit());
     }
 
     private QueueSettings recordedQueue() {
@@ -318,7 +320,8 @@ class ClassListsTest {
     void laggingNodeWaitsForTheListUntilTheTimeout() {
         queue(RIGHT).offer(DEBIT);
         grid.fakeLocalQueue(QueueSettings.of("other", "string"));
-        assertThatThrownBy(new ClusterQueue<>(QUEUE, SWAPPED, grid.client, 50_000_000, (worker, listener) -> {})::poll)
+        assertThatThrownBy(new ClusterQueue<>(
+                        QUEUE, SWAPPED, grid.client, 50_000_000, (worker, listener) -> {}, Application.UNTRACKED)::poll)
                 .isInstanceOf(NotExecutedException.class);
         long reads = grid.count(Request.Read.class);
         CompletableFuture<Boolean> offer = queue(SWAPPED).offerAsync(DEBIT);

@@ -117,12 +117,22 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
 
     public ClusterQueue<String> queue(String name, long capacity) {
         return new ClusterQueue<>(
-                settings(name, capacity), Codecs.string(), client, timeoutNanos, (worker, listener) -> {});
+                settings(name, capacity),
+                Codecs.string(),
+                client,
+                timeoutNanos,
+                (worker, listener) -> {},
+                Application.UNTRACKED);
     }
 
     public ClusterQueue<byte[]> bytesQueue(String name) {
         return new ClusterQueue<>(
-                QueueSettings.of(name, "bytes"), Codecs.bytes(), client, timeoutNanos, (worker, listener) -> {});
+                QueueSettings.of(name, "bytes"),
+                Codecs.bytes(),
+                client,
+                timeoutNanos,
+                (worker, listener) -> {},
+                Application.UNTRACKED);
     }
 
     public static QueueSettings settings(String name, long capacity) {
@@ -155,7 +165,13 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
             }
         };
         return new ClusterMap<>(
-                MapSettings.of(name, "string", values.name()), Codecs.string(), values, client, local, timeoutNanos);
+                MapSettings.of(name, "string", values.name()),
+                Codecs.string(),
+                values,
+                client,
+                local,
+                timeoutNanos,
+                Application.UNTRACKED.audit());
     }
 
     // ---- fault injection

@@ -7,6 +7,7 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.LeaderScript;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
@@ -186,6 +187,13 @@ class ProxyLinkTest {
     }
 
     private final class FakeNode implements ProxyLink.Host {
+        private final NodeMeters meters = new NodeMeters();
+
+        @Override
+        public NodeMeters meters() {
+            return meters;
+        }
+
         final Connections connections = new Connections();
 
         @Override

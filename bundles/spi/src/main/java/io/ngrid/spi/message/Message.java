@@ -19,4 +19,5 @@ public sealed interface Message
                 ClientResponse,
                 FormationNotice,
                 StorageHistories,
-                ClockReport {}
+                ClockReport,
+                ManagementMessage {}

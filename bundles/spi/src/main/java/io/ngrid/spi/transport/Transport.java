@@ -83,6 +83,15 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * The earliest expiry in the certificate chain that this node presents.
+     *
+     * @return epoch milliseconds, or 0 without TLS
+     */
+    default long certificateExpiryMillis() {
+        return 0;
+    }
+
+    /**
      * Closes every connection, so that new handshakes use the current {@link TransportOptions#identity}. Resolved
      * addresses and refusals are reported again too.
      */

@@ -29,4 +29,22 @@ public record NodeReport(
         long diskFreeBytes,
         long diskTotalBytes,
         long certificateExpiryMillis,
-        List<ConsumerReport> consumers) {}
+        List<ConsumerReport> consumers) {
+    /** Returns the same report with another age. */
+    public NodeReport withAge(long millis) {
+        return new NodeReport(
+                node,
+                millis,
+                state,
+                reason,
+                writes,
+                reads,
+                fsyncs,
+                acks,
+                lagEntries,
+                diskFreeBytes,
+                diskTotalBytes,
+                certificateExpiryMillis,
+                consumers);
+    }
+}

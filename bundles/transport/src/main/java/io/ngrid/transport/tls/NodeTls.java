@@ -261,4 +261,9 @@ public final class NodeTls {
                 + ", which must be in tls.trusted on that node");
         return name + " (" + alert + "): " + String.join("; ", causes);
     }
+
+    /** The earliest expiry in the current certificate chain. */
+    public Instant expires() {
+        return credentials.expires();
+    }
 }

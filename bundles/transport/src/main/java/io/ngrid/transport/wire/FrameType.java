@@ -22,7 +22,8 @@ public enum FrameType {
     CLIENT_REQUEST(48),
     CLIENT_RESPONSE(49),
     FORMATION(64),
-    STORAGE_HISTORIES(65);
+    STORAGE_HISTORIES(65),
+    MANAGEMENT(80);
 
     private static final @Nullable FrameType[] BY_CODE = new FrameType[256];
 

@@ -11,6 +11,7 @@ import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LeadershipTransfer;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
@@ -153,6 +154,13 @@ final class Layouts {
                 new SimpleLayout<>(
                         (value, out) -> out.bytes(value.body()),
                         in -> new ClientResponse(in.bytes()),
+                        value -> value.body().length + 16));
+        add(
+                FrameType.MANAGEMENT,
+                ManagementMessage.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.bytes(value.body()),
+                        in -> new ManagementMessage(in.bytes()),
                         value -> value.body().length + 16));
         add(FrameType.FORMATION, FormationNotice.class, new FormationLayout());
         add(FrameType.STORAGE_HISTORIES, StorageHistories.class, new StorageHistoriesLayout());

@@ -26,7 +26,8 @@ public interface ContentSink {
             int level,
             long elements,
             long deadLetters,
-            @Nullable String deadLetterQueue) {}
+            @Nullable String deadLetterQueue,
+            boolean paused) {}
 
     /**
      * A map. Its entries follow.

@@ -185,8 +185,13 @@ public final class JsonLinesReader {
         section = "queue " + settings.name();
         items.expect(section, line.number("elements", ContentSink.UNKNOWN));
         deadLetters.expect(section, line.number("deadLetters", ContentSink.UNKNOWN));
-        sink.queue(
-                new ContentSink.Queue(settings, line.integer("level", 0), items.expected, deadLetters.expected, null));
+        sink.queue(new ContentSink.Queue(
+                settings,
+                line.integer("level", 0),
+                items.expected,
+                deadLetters.expected,
+                null,
+                line.has("paused") && line.bool("paused")));
     }
 
     private void element(JsonMembers line) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,7 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("capacityBytes", deliveries.capacityBytes())
                 .put("strict", deliveries.strict())
                 .put("deadLetterQueue", deliveries.deadLetters())
+                .put("paused", queue.paused() ? true : null)
                 .put("level", queue.level())
                 .put("elements", queue.elements())
                 .put("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null));

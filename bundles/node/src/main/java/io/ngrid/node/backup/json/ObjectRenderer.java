@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Renders a value as one line of JSON that is safe to print on a terminal. Application objects are rendered field by field, including
  * private fields. Their types are lost, so an import never decodes them from this form.
  */
-final class ObjectRenderer {
+public final class ObjectRenderer {
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
             .characterEscapes(new QuotesOnly())
@@ -53,7 +53,7 @@ final class ObjectRenderer {
     }
 
     /** Returns null if the text would exceed about {@code maxLength} characters, or the nesting overflows the stack. */
-    static @Nullable String of(Object object, int maxLength) {
+    public static @Nullable String of(Object object, int maxLength) {
         try {
             return render(object, maxLength);
         } catch (TooLongException | StackOverflowError e) {

@@ -21,6 +21,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.view.Audit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,6 +70,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     private final MapEntryCodec<K, V> payloads;
     private final GridClient client;
     private final ClusterCalls calls;
+    private final Audit audit;
     private final Local local;
     private final Set<K> keySet = new MapViews.Keys<>(this);
     private final Collection<V> values = new MapViews.Values<>(this);
@@ -81,7 +83,14 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
      * @param timeoutNanos the value of {@code operation.timeout}
      */
     public ClusterMap(
-            MapSettings settings, Codec<K> keys, Codec<V> values, GridClient client, Local local, long timeoutNanos) {
+            MapSettings settings,
+            Codec<K> keys,
+            Codec<V> values,
+            GridClient client,
+            Local local,
+            long timeoutNanos,
+            Audit audit) {
+        this.audit = audit;
         this.name = settings.name();
         this.client = client;
         this.local = local;
@@ -376,7 +385,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public void clear() {
-        calls.write(Result.Done.class, new MapAction.ClearMap(name));
+        audit.run("map-clear", name, "cleared", () -> calls.write(Result.Done.class, new MapAction.ClearMap(name)));
     }
 
     @Override

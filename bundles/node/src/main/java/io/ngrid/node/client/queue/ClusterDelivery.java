@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.TimedDelivery;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
@@ -12,6 +13,7 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.metrics.ConsumerMeter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An element that a caller of this node has received under a lease. */
-final class ClusterDelivery<E> implements Delivery<E> {
+final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDelivery.class);
 
     private final GridClient client;
@@ -29,7 +31,17 @@ final class ClusterDelivery<E> implements Delivery<E> {
     private final int attempt;
     private final E element;
 
-    ClusterDelivery(GridClient client, long timeoutNanos, DeliveryRef id, int attempt, E element) {
+    /** Shared with the copies that {@link QueueReceiver#resume} makes. */
+    final ConsumerMeter.Handling handling;
+
+    ClusterDelivery(
+            GridClient client,
+            long timeoutNanos,
+            DeliveryRef id,
+            int attempt,
+            E element,
+            ConsumerMeter.Handling handling) {
+        this.handling = handling;
         this.client = client;
         this.timeoutNanos = timeoutNanos;
         this.id = id;
@@ -59,11 +71,13 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void ack() {
+        handling.end(System.nanoTime(), true);
         requireValid(write(new DeliveryAction.Ack(id)));
     }
 
     @Override
     public void nack(Duration delay, String reason) {
+        handling.end(System.nanoTime(), true);
         String shortReason = DeliveryAction.truncateReason(reason);
         if (write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), true, shortReason))) {
             String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
@@ -81,6 +95,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void release(Duration delay) {
+        handling.end(System.nanoTime(), false);
         write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), false, ""));
     }
 
@@ -95,31 +110,35 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void extend(Duration lease) {
-        requireValid(write(new DeliveryAction.Extend(id, DurationLimits.lease(lease))));
+        requireValid(write(extension(lease)));
     }
 
     @Override
     public void reject(String reason) {
+        handling.end(System.nanoTime(), true);
         requireValid(write(new DeliveryAction.Reject(id, DeliveryAction.truncateReason(reason))));
     }
 
     @Override
     public CompletableFuture<Void> ackAsync() {
+        handling.end(System.nanoTime(), true);
         return settleAsync(new DeliveryAction.Ack(id), true);
     }
 
     @Override
     public CompletableFuture<Void> extendAsync(Duration lease) {
-        return settleAsync(new DeliveryAction.Extend(id, DurationLimits.lease(lease)), true);
+        return settleAsync(extension(lease), true);
     }
 
     @Override
     public CompletableFuture<Void> releaseAsync() {
+        handling.end(System.nanoTime(), false);
         return settleAsync(new DeliveryAction.Nack(id, 0, false, ""), false);
     }
 
     @Override
     public AtomicPart acking() {
+        handling.end(System.nanoTime(), true);
         return new AtomicPart.Ack(id.queue(), id());
     }
 
@@ -151,5 +170,16 @@ final class ClusterDelivery<E> implements Delivery<E> {
     @Override
     public String toString() {
         return "Delivery[queue=" + id.queue() + ", sequence=" + id.sequence() + ", attempt=" + attempt + "]";
+    }
+
+    @Override
+    public void handlingStarted(long nowNanos) {
+        handling.restart(nowNanos);
+    }
+
+    private DeliveryAction.Extend extension(Duration lease) {
+        long nanos = DurationLimits.lease(lease);
+        handling.extended(System.nanoTime(), nanos);
+        return new DeliveryAction.Extend(id, nanos);
     }
 }

@@ -7,8 +7,10 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OperationId;
+import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
@@ -24,7 +26,9 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.view.Audit;
 import java.time.Duration;
 import java.util.AbstractQueue;
 import java.util.ArrayList;
@@ -40,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +61,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private final ClusterCalls calls;
     private final DeadLetters deadLetters;
     private final QueueReceiver<E> receiver;
+    private final Audit audit;
+    private final Supplier<ConsumerMeter> meter;
     private final BiConsumer<QueueConsumer, Class<?>> workers;
 
     /**
@@ -70,14 +77,17 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             Codec<E> codec,
             GridClient client,
             long timeoutNanos,
-            BiConsumer<QueueConsumer, Class<?>> workers) {
+            BiConsumer<QueueConsumer, Class<?>> workers,
+            Application application) {
+        this.audit = application.audit();
+        this.meter = application.consumers().apply(settings.name());
         this.workers = workers;
         this.name = settings.name();
         this.codec = codec;
         this.client = client;
         this.calls = new ClusterCalls(client, new CatalogAction.CreateQueue(settings), timeoutNanos, codec);
         this.deadLetters = new DeadLetters(name, client, calls);
-        this.receiver = new QueueReceiver<>(name, client, calls, this::decode);
+        this.receiver = new QueueReceiver<>(name, client, calls, this::decode, meter);
     }
 
     @Override
@@ -192,6 +202,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return new AtomicPart.Offer(name, offerAction(element).bodies().get(0), delay);
     }
 
+    private QueueAction.Poll pollAction(int max, long waitNanos) {
+        meter.get().called(System.nanoTime(), waitNanos);
+        return new QueueAction.Poll(name, max);
+    }
+
     private QueueAction.Offer offerAction(E element) {
         return offerAction(element, calls.level());
     }
@@ -209,7 +224,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public @Nullable E poll() {
-        return first(calls.write(new QueueAction.Poll(name, 1)));
+        return first(calls.write(pollAction(1, 0)));
     }
 
     @Override
@@ -225,7 +240,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public E take() throws InterruptedException {
         while (true) {
-            E element = first(calls.writeWaiting(new QueueAction.Poll(name, 1), calls.timeoutNanos()));
+            E element = first(calls.writeWaiting(pollAction(1, calls.timeoutNanos()), calls.timeoutNanos()));
             if (element != null) {
                 return element;
             }
@@ -234,7 +249,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public List<E> pollBatch(int max) {
-        return decoded(calls.write(new QueueAction.Poll(name, checkedBatch(max))));
+        return decoded(calls.write(pollAction(checkedBatch(max), 0)));
     }
 
     @Override
@@ -253,7 +268,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> startPoll(int max, Function<List<E>, T> result) {
-        Operation<WriteResult, Batch<E>> poll = calls.writeAsync(new QueueAction.Poll(name, max), this::batch);
+        Operation<WriteResult, Batch<E>> poll = calls.writeAsync(pollAction(max, 0), this::batch);
         PollFuture<T> future = new PollFuture<>(poll);
         Executor callbacks = calls.callbackExecutor();
         var unused = poll.whenComplete((batch, error) -> {
@@ -289,7 +304,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public long redrive(long max) {
-        return deadLetters.redrive(max);
+        return audit.run("queue-redrive", name, () -> deadLetters.redrive(max), count -> "requeued " + count);
+    }
+
+    @Override
+    public QueueAdmin<E> admin() {
+        return new ClusterQueueAdmin<>(name, client, calls, this::decode, audit);
     }
 
     @Override
@@ -316,7 +336,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (max == 0) {
             return new QueueDrain.Taken<>(List.of(), null);
         }
-        Batch<E> batch = batch(calls.write(new QueueAction.Poll(name, max)));
+        Batch<E> batch = batch(calls.write(pollAction(max, 0)));
         return new QueueDrain.Taken<>(
                 batch.elements(),
                 batch.undecodable().isEmpty()
@@ -333,7 +353,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public void clear() {
-        calls.write(Result.Done.class, new QueueAction.Clear(name));
+        audit.run("queue-purge", name, "purged", () -> calls.write(Result.Done.class, new QueueAction.Clear(name)));
     }
 
     private WriteResult pollWithin(int max, long nanos) throws InterruptedException {
@@ -346,7 +366,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         long remaining = nanos;
         while (true) {
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
-            WriteResult response = calls.writeWaiting(action, Math.min(remaining, calls.timeoutNanos()));
+            long waitNanos = Math.min(remaining, calls.timeoutNanos());
+            if (action instanceof QueueAction.Poll) {
+                meter.get().called(System.nanoTime(), waitNanos);
+            }
+            WriteResult response = calls.writeWaiting(action, waitNanos);
             remaining = end - System.nanoTime();
             if (remaining <= 0 || !response.result().isNoOp()) {
                 return response;

@@ -14,11 +14,13 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.GridState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,9 +43,16 @@ final class QueueReceiver<E> {
     private final ClusterCalls calls;
     private final ElementDecoder<E> decoder;
     private final DecodeFailureGuard guard;
+    private final Supplier<ConsumerMeter> meter;
     private volatile Result.@Nullable Received lastReceived;
 
-    QueueReceiver(String queue, GridClient client, ClusterCalls calls, ElementDecoder<E> decoder) {
+    QueueReceiver(
+            String queue,
+            GridClient client,
+            ClusterCalls calls,
+            ElementDecoder<E> decoder,
+            Supplier<ConsumerMeter> meter) {
+        this.meter = meter;
         this.queue = queue;
         this.client = client;
         this.calls = calls;
@@ -62,13 +71,14 @@ final class QueueReceiver<E> {
         long deadline = System.nanoTime() + Math.max(0, waitNanos);
         long remaining = waitNanos;
         while (true) {
+            meter.get().called(System.nanoTime(), Math.min(remaining, calls.timeoutNanos()));
             if (!awaitPermission(deadline)) {
                 return List.of();
             }
             DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.batchSize(max), leaseNanos);
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
             GridClient.WriteResult response = calls.writeWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
-            List<Delivery<E>> received = received(response);
+            List<Delivery<E>> received = received(response, leaseNanos);
             remaining = deadline - System.nanoTime();
             if (!received.isEmpty() || remaining <= 0 && response.bodies().isEmpty()) {
                 return received;
@@ -120,9 +130,11 @@ final class QueueReceiver<E> {
         return false;
     }
 
-    private List<Delivery<E>> received(GridClient.WriteResult response) throws InterruptedException {
+    private List<Delivery<E>> received(GridClient.WriteResult response, long leaseNanos) throws InterruptedException {
         Result.Received received = Failures.expect(Result.Received.class, response);
         lastReceived = received.sequences().isEmpty() ? null : received;
+        long now = System.nanoTime();
+        ConsumerMeter consumer = meter.get();
         List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
@@ -130,7 +142,8 @@ final class QueueReceiver<E> {
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
             try {
                 E element = decoder.decode(response.bodies().get(i), sequence, "received");
-                readable.add(new ClusterDelivery<>(client, calls.timeoutNanos(), id, attempt, element));
+                readable.add(new ClusterDelivery<>(
+                        client, calls.timeoutNanos(), id, attempt, element, consumer.delivered(now, leaseNanos)));
                 guard.onDecoded();
             } catch (CodecException e) {
                 if (wasInterrupted(e)) {
@@ -201,6 +214,9 @@ final class QueueReceiver<E> {
                 calls.timeoutNanos(),
                 new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt()),
                 delivery.attempt(),
-                delivery.element());
+                delivery.element(),
+                delivery instanceof ClusterDelivery<E> original
+                        ? original.handling
+                        : meter.get().delivered(System.nanoTime(), 0));
     }
 }

@@ -234,6 +234,9 @@ final class CallCompleter {
             orphans--;
         } else {
             batcher.onCompleted(call, now);
+            if (!(call instanceof PendingWrite write && write.waits())) {
+                out.measured(call instanceof PendingWrite, now - call.startNanos, now);
+            }
         }
         deadlines.remove(call);
         call.finished = true;

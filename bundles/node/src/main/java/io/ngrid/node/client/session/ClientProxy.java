@@ -32,6 +32,8 @@ public final class ClientProxy {
 
     /** The effects of the proxy. Implementations must not call back into it. */
     public interface Out {
+        /** Reports the duration of a call that did not wait for an element or for capacity. */
+        default void measured(boolean write, long nanos, long now) {}
 
         /**
          * Sends a request to the current leader, which may be this node, in order. The request may be lost only if

@@ -5,6 +5,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import java.util.List;
 
@@ -46,4 +47,7 @@ public interface GroupHost extends FollowerResponder.LocalCalls {
 
     /** A majority agrees again after {@link #divided}. */
     void divisionResolved();
+
+    /** Reports a completed write of the log. */
+    void flushed(ChangeLog.FlushStats stats, long now);
 }

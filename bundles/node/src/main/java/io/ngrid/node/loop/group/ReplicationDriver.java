@@ -89,6 +89,7 @@ final class ReplicationDriver {
         }
         state.now = context.lanes().nanoTime();
         context.fsyncs().flushed(ticket, state.now);
+        context.host().flushed(log.flushStats(), state.now);
         if (state.role != null) {
             context.rollbacks().acknowledged(log.flushedIndex());
         }

@@ -163,23 +163,21 @@ final class ResponseSender {
      * @param index the commit index that was recorded for the read [L1]
      */
     void send(Member to, Request.Read read, Answer answer, long index) {
-        if (answer instanceof Answer.Elements elements && !elements.sequences().isEmpty()) {
+        if (answer instanceof Answer.WithBodies elements
+                && !elements.sequences().isEmpty()) {
             enqueue(to, queue -> sendElements(queue, read, elements));
         } else {
             out.respond(to, new Response.Answered(read.read(), answer, List.of(), index));
         }
     }
 
-    private void sendElements(NodeQueue queue, Request.Read read, Answer.Elements elements) {
+    private void sendElements(NodeQueue queue, Request.Read read, Answer.WithBodies elements) {
         bodies.read(
                 elements.queue(),
                 elements.sequences(),
                 MAX_BODIES_BYTES,
                 found -> {
-                    List<Long> sequences = elements.sequences().subList(0, found.size());
-                    queue.respond(
-                            new Response.Answered(read.read(), new Answer.Elements(elements.queue(), sequences), found),
-                            () -> {});
+                    queue.respond(new Response.Answered(read.read(), elements.first(found.size()), found), () -> {});
                 },
                 e -> {
                     if (e instanceof CorruptionException) {

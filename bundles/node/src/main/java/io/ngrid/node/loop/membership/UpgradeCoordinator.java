@@ -165,4 +165,10 @@ public final class UpgradeCoordinator {
         Advertised other = advertised.get(voter.node());
         return other == null || !other.member.equals(voter) ? FeatureLevel.FIRST : other.level;
     }
+
+    /** Whether a peer's release supports a level, even if the cluster has not enabled it. */
+    public boolean supports(NodeId peer, int level) {
+        Advertised other = advertised.get(peer);
+        return knownLevel >= level && other != null && other.level >= level;
+    }
 }

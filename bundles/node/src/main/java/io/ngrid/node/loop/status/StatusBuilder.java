@@ -300,7 +300,8 @@ public final class StatusBuilder {
                     settings.deliveries(),
                     deliveries,
                     rate.offered(),
-                    rate.taken()));
+                    rate.taken(),
+                    queue.deliveries().paused()));
         }
         rates.retain(state.queues().keySet().toJavaSet());
         return views;

@@ -54,6 +54,9 @@ final class QueueCodec {
             block.varint(deliveries.early().lengths().size());
             block.varint(deliveries.records().size());
             block.varint(deliveries.sizes().blocks().size());
+            if (deliveries.paused()) { // omitted otherwise, so that releases below level 7 can read the block
+                block.bool(true);
+            }
         });
         for (Node<Long> run : deliveries.early().lengths()) {
             StateCodec.writeBlock(out, block -> {
@@ -169,13 +172,17 @@ final class QueueCodec {
                 totals,
                 expiredBelow,
                 offerTimes,
-                ElementSizes.NONE);
+                ElementSizes.NONE,
+                false);
         try {
             QueueState queue =
                     new QueueState(created, settings, head, tail, offered, polled, deliveries, deadLetters, origin);
-            Header header = new Header(queue, block.varint(), block.varint(), block.varint());
+            long runs = block.varint();
+            long records = block.varint();
+            long sizes = block.varint();
+            boolean paused = block.remaining() > 0 && block.bool();
             block.end();
-            return header;
+            return new Header(queue.with(deliveries.paused(paused)), runs, records, sizes);
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiredBelow the TTL has expired for all lower sequences
  * @param offerTimes the offer times
  * @param sizes element sizes, if the queue has a capacity in bytes
+ * @param paused whether an operator has stopped polls and receives [Q23]
  */
 public record DeliveryState(
         SequenceSet early,
@@ -25,7 +26,8 @@ public record DeliveryState(
         Totals totals,
         long expiredBelow,
         OfferTimes offerTimes,
-        ElementSizes sizes) {
+        ElementSizes sizes,
+        boolean paused) {
     /**
      * Counts of the elements that are not ready.
      *
@@ -70,7 +72,7 @@ public record DeliveryState(
             SequenceTree.empty(SequenceTree.Aggregator.min(DeliveryRecord::deadline));
 
     public static final DeliveryState NONE = new DeliveryState(
-            SequenceSet.NONE, NO_RECORDS, Held.NONE, Totals.NONE, 0, OfferTimes.NONE, ElementSizes.NONE);
+            SequenceSet.NONE, NO_RECORDS, Held.NONE, Totals.NONE, 0, OfferTimes.NONE, ElementSizes.NONE, false);
 
     /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
@@ -111,13 +113,14 @@ public record DeliveryState(
                 totals,
                 expiredBelow,
                 offerTimes,
-                sizes);
+                sizes,
+                paused);
     }
 
     public DeliveryState withEarly(SequenceSet changed) {
         return changed == early
                 ? this
-                : new DeliveryState(changed, records, held, totals, expiredBelow, offerTimes, sizes);
+                : new DeliveryState(changed, records, held, totals, expiredBelow, offerTimes, sizes, paused);
     }
 
     /** Counts a receive that returned elements. */
@@ -132,19 +135,19 @@ public record DeliveryState(
     }
 
     private DeliveryState with(Totals changed) {
-        return new DeliveryState(early, records, held, changed, expiredBelow, offerTimes, sizes);
+        return new DeliveryState(early, records, held, changed, expiredBelow, offerTimes, sizes, paused);
     }
 
     public DeliveryState expiredBelow(long sequence) {
-        return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes);
+        return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes, paused);
     }
 
     DeliveryState with(OfferTimes changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, changed, sizes);
+        return new DeliveryState(early, records, held, totals, expiredBelow, changed, sizes, paused);
     }
 
     public DeliveryState with(ElementSizes changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, changed);
+        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, changed, paused);
     }
 
     public DeliveryState withoutSizes(long first, long count) {
@@ -154,6 +157,17 @@ public record DeliveryState(
     /** Removes all elements but keeps the counters. */
     DeliveryState cleared() {
         return new DeliveryState(
-                SequenceSet.NONE, NO_RECORDS, Held.NONE, totals, expiredBelow, OfferTimes.NONE, ElementSizes.NONE);
+                SequenceSet.NONE,
+                NO_RECORDS,
+                Held.NONE,
+                totals,
+                expiredBelow,
+                OfferTimes.NONE,
+                ElementSizes.NONE,
+                paused);
+    }
+
+    public DeliveryState paused(boolean changed) {
+        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, changed);
     }
 }

@@ -92,7 +92,7 @@ public record QueueState(
     }
 
     /**
-     * The number of elements that a poll or receive could take; 0 while a strict queue is blocked by an unfinished
+     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q23], or strict and blocked by an unfinished
      * delivery [Q6].
      */
     public long available() {
@@ -100,7 +100,7 @@ public record QueueState(
     }
 
     public boolean isBlocked() {
-        return Boolean.TRUE.equals(settings.deliveries().strict()) && deliveries.isBusy();
+        return deliveries.paused() || (Boolean.TRUE.equals(settings.deliveries().strict()) && deliveries.isBusy());
     }
 
     /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
@@ -212,6 +212,13 @@ public record QueueState(
             }
         }
         return taken(first, count, rest.withoutSizes(first, count));
+    }
+
+    /** Removes an element in any state, with its record and size. */
+    public QueueState without(long sequence) {
+        return readyFrom(sequence) == sequence
+                ? withoutReady(sequence, 1)
+                : with(deliveries.with(sequence, null).withoutSizes(sequence, 1));
     }
 
     /** Removes an element from the ready set and gives it a new record. */

@@ -8,6 +8,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NoQuorumException;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
@@ -238,7 +239,8 @@ class ClusterMapTest {
                 Codecs.bytes(),
                 grid.client,
                 key -> null,
-                grid.timeoutNanos);
+                grid.timeoutNanos,
+                Application.UNTRACKED.audit());
     }
 
     @Test
@@ -251,7 +253,8 @@ class ClusterMapTest {
                 Codecs.string(),
                 grid.client,
                 key -> null,
-                grid.timeoutNanos);
+                grid.timeoutNanos,
+                Application.UNTRACKED.audit());
         assertThatThrownBy(() -> text.get("a"))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("a value of map mixed");

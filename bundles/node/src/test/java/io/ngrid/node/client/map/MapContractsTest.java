@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.MapSettings;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.HashMap;
@@ -149,7 +150,8 @@ class MapContractsTest {
                 Codecs.string(),
                 grid.client,
                 key -> null,
-                grid.timeoutNanos);
+                grid.timeoutNanos,
+                Application.UNTRACKED.audit());
         assertThatThrownBy(() -> text.putIfAbsent("a", "x"))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("nothing was written")

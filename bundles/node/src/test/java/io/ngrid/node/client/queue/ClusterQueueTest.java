@@ -15,6 +15,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
@@ -129,7 +130,13 @@ class ClusterQueueTest {
     }
 
     private ClusterQueue<String> byName(QueueSettings settings) {
-        return new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos, (worker, listener) -> {});
+        return new ClusterQueue<>(
+                settings,
+                Codecs.string(),
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {},
+                Application.UNTRACKED);
     }
 
     @Test
@@ -239,7 +246,8 @@ class ClusterQueueTest {
                     Codecs.string(),
                     leaderless.client,
                     leaderless.timeoutNanos,
-                    (worker, listener) -> {});
+                    (worker, listener) -> {},
+                    Application.UNTRACKED);
             assertThatThrownBy(byName::poll).isInstanceOf(NoQuorumException.class);
             leaderless.restoreLeader();
             assertThat(byName.poll()).isNull();
@@ -316,7 +324,8 @@ class ClusterQueueTest {
                 Codecs.bytes(),
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
         assertThat(bytes.offer(new byte[8 << 20])).isTrue();
         assertThat(bytes.poll()).hasSize(8 << 20);
         assertThatThrownBy(() -> bytes.offer(new byte[(8 << 20) + 1]))
@@ -498,7 +507,8 @@ class ClusterQueueTest {
                     },
                     grid.client,
                     grid.timeoutNanos,
-                    (worker, listener) -> {});
+                    (worker, listener) -> {},
+                    Application.UNTRACKED);
             queue.offerAll(List.of("a1", "x2", "a3", "x4"));
             assertThatThrownBy(() -> reader.pollBatch(10))
                     .isInstanceOfSatisfying(
@@ -521,7 +531,8 @@ class ClusterQueueTest {
                     failing(),
                     grid.client,
                     grid.timeoutNanos,
-                    (worker, listener) -> {});
+                    (worker, listener) -> {},
+                    Application.UNTRACKED);
             grid.queue(longest + end, 10).offer("bad " + end);
             assertThatThrownBy(longNamed::poll).hasMessageContaining("kept in queue nnn");
         }
@@ -620,7 +631,8 @@ class ClusterQueueTest {
                 codec,
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
     }
 
     @Test
@@ -672,7 +684,8 @@ class ClusterQueueTest {
                 Codecs.bytes(),
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
         grid.silence(true);
         byte[] element = new byte[8 << 20];
         List<CompletableFuture<Boolean>> offers =

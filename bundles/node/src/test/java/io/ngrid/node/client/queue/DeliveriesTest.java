@@ -13,6 +13,7 @@ import io.ngrid.api.OperationId;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.Timeouts;
@@ -170,7 +171,8 @@ class DeliveriesTest {
                 Codecs.string(),
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
         limited.offerAll(List.of("a", "b"));
         limited.receive(NONE, LEASE).orElseThrow().nack(NONE, "first");
         limited.receive(NONE, LEASE).orElseThrow().nack(NONE, "x".repeat(300));
@@ -189,7 +191,13 @@ class DeliveriesTest {
     @Test
     void namesDeadLetterQueueOnlyForLastAttempt() {
         QueueSettings settings = OneNodeGrid.settings("twice", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2));
-        new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos, (worker, listener) -> {})
+        new ClusterQueue<>(
+                        settings,
+                        Codecs.string(),
+                        grid.client,
+                        grid.timeoutNanos,
+                        (worker, listener) -> {},
+                        Application.UNTRACKED)
                 .offer("a");
         assertThat(grid.client.deadLettersAfter("twice", 1)).isNull();
         assertThat(grid.client.deadLettersAfter("twice", 2)).isEqualTo("twice.dlq");
@@ -223,7 +231,8 @@ class DeliveriesTest {
                 codec,
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
     }
 
     @Test
@@ -342,7 +351,8 @@ class DeliveriesTest {
                     Codecs.string(),
                     older.client,
                     older.timeoutNanos,
-                    (worker, listener) -> {});
+                    (worker, listener) -> {},
+                    Application.UNTRACKED);
             assertThat(configured.offer("a"))
                     .as("an unsupported setting is ignored")
                     .isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.DeliveryAction;
@@ -53,7 +54,12 @@ class QueueBulkOperationsTest {
                     return method.invoke(grid.client, args);
                 });
         return new ClusterQueue<>(
-                QueueSettings.of("q", "string"), Codecs.string(), client, grid.timeoutNanos, (worker, listener) -> {});
+                QueueSettings.of("q", "string"),
+                Codecs.string(),
+                client,
+                grid.timeoutNanos,
+                (worker, listener) -> {},
+                Application.UNTRACKED);
     }
 
     @ParameterizedTest

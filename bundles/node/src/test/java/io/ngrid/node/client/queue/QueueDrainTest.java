@@ -9,6 +9,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DrainException;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,7 +99,8 @@ class QueueDrainTest {
                 reader,
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
         assertThatThrownBy(() -> other.drainTo(Arrays.asList())).isInstanceOfSatisfying(DrainException.class, e -> {
             assertThat(e.elements()).isEqualTo(List.of("b"));
             assertThat(e.getSuppressed()).singleElement().isInstanceOf(CodecException.class);
@@ -146,7 +148,8 @@ class QueueDrainTest {
                 Codecs.string(),
                 grid.client,
                 grid.timeoutNanos,
-                (worker, listener) -> {});
+                (worker, listener) -> {},
+                Application.UNTRACKED);
         assertThat(queue.drainTo(last)).isEqualTo(1_500);
         assertThat(last).containsExactly("1497", "1498", "1499");
     }

@@ -11,6 +11,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Application;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.Answer;
@@ -245,7 +246,8 @@ class WorkersTest {
                         codec,
                         grid.client,
                         grid.timeoutNanos,
-                        (worker, listener) -> {}),
+                        (worker, listener) -> {},
+                        Application.UNTRACKED),
                 SHORT_LIMITS,
                 done::add));
         awaitDone(List.of("1"));

@@ -284,4 +284,7 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
         @Override
         public void stop() {}
     }
+
+    @Override
+    public void flushed(ChangeLog.FlushStats stats, long now) {}
 }

@@ -1,0 +1,14 @@
+package io.ngrid.api.consumer;
+
+import io.ngrid.api.NGridNode;
+
+/** A node that attributes consumers and audit events to bundles. */
+public interface BundleAware {
+    /**
+     * Returns the node as one bundle uses it.
+     *
+     * @param bundle the bundle's name, for display
+     * @return a node that shares everything else with this one
+     */
+    NGridNode forBundle(String bundle);
+}

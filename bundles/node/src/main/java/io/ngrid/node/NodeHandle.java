@@ -1,0 +1,254 @@
+package io.ngrid.node;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.Codec;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridListener;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeState;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OperationId;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Application;
+import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.client.queue.ClusterQueue;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The node as one application sees it. Getters read the state that the engine last published; operations are submitted to its event loop. */
+class NodeHandle implements NGridNode {
+    /** How long an iteration waits for this node to catch up before it reads from the leader instead. */
+    private static final long CATCH_UP_NANOS = 2_000_000_000L;
+
+    final NodeParts parts;
+    private final Application application;
+
+    NodeHandle(NodeParts parts, Application application) {
+        this.parts = parts;
+        this.application = application;
+    }
+
+    public final NodeStatus status() {
+        return Objects.requireNonNull(parts.engine.status());
+    }
+
+    @Override
+    public NodeId id() {
+        return parts.config.nodeId();
+    }
+
+    @Override
+    public String cluster() {
+        return parts.config.cluster();
+    }
+
+    @Override
+    public NodeState state() {
+        return status().state();
+    }
+
+    @Override
+    public boolean canServe() {
+        NodeStatus.QuorumView quorums = status().quorums();
+        // A full disk blocks writes, but consumers must still be able to start and drain the queues.
+        return NGridNode.super.canServe() && (quorums.writesAllowed() || quorums.isEnough());
+    }
+
+    @Override
+    public String reason() {
+        return status().reason();
+    }
+
+    @Override
+    public Optional<NodeId> leader() {
+        return Optional.ofNullable(status().leader());
+    }
+
+    @Override
+    public long epoch() {
+        return status().epoch();
+    }
+
+    @Override
+    public List<NodeId> members() {
+        return status().voters();
+    }
+
+    final GridState applied() {
+        return Objects.requireNonNullElse(parts.engine.state(), GridState.EMPTY);
+    }
+
+    @Override
+    public List<QueueSettings> queues() {
+        return applied().queues().values().map(QueueState::settings).toJavaList();
+    }
+
+    @Override
+    public List<MapSettings> maps() {
+        return applied().maps().values().map(MapState::settings).toJavaList();
+    }
+
+    @Override
+    public <E> DistributedQueue<E> queue(String name, Codec<E> codec) {
+        return queue(QueueSettings.of(name, codec.name()), codec);
+    }
+
+    @Override
+    public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
+        parts.codecs.add("queue", settings.name(), codec);
+        return new ClusterQueue<>(settings, codec, parts.client, parts.timeoutNanos, parts.workers::add, application);
+    }
+
+    @Override
+    public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
+        return map(MapSettings.of(name, keys.name(), values.name()), keys, values);
+    }
+
+    @Override
+    public <K, V> DistributedMap<K, V> map(MapSettings settings, Codec<K> keys, Codec<V> values) {
+        parts.codecs.add("map", settings.name(), values);
+        return new ClusterMap<>(
+                settings,
+                keys,
+                values,
+                parts.client,
+                new LocalReplica(settings.name()),
+                parts.timeoutNanos,
+                application.audit());
+    }
+
+    @Override
+    public AtomicResult atomically(List<? extends AtomicPart> parts) {
+        return this.parts.steps.run(null, parts);
+    }
+
+    @Override
+    public AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts) {
+        return this.parts.steps.run(Objects.requireNonNull(id, "id"), parts);
+    }
+
+    @Override
+    public void createQueue(QueueSettings settings) {
+        application
+                .audit()
+                .run(
+                        "queue-create",
+                        settings.name(),
+                        "defined",
+                        () -> parts.definitions.define(new CatalogAction.DefineQueue(settings, false)));
+    }
+
+    @Override
+    public void changeQueue(QueueSettings settings) {
+        application
+                .audit()
+                .run(
+                        "queue-set",
+                        settings.name(),
+                        "changed",
+                        () -> parts.definitions.define(new CatalogAction.DefineQueue(settings, true)));
+    }
+
+    @Override
+    public void deleteQueue(String name, boolean force) {
+        application.audit().run("queue-delete", name, "deleted", () -> parts.definitions.deleteQueue(name, force));
+    }
+
+    @Override
+    public void createMap(MapSettings settings) {
+        application
+                .audit()
+                .run(
+                        "map-create",
+                        settings.name(),
+                        "defined",
+                        () -> parts.definitions.define(new CatalogAction.DefineMap(settings, false)));
+    }
+
+    @Override
+    public void changeMap(MapSettings settings) {
+        application
+                .audit()
+                .run(
+                        "map-set",
+                        settings.name(),
+                        "changed",
+                        () -> parts.definitions.define(new CatalogAction.DefineMap(settings, true)));
+    }
+
+    @Override
+    public void deleteMap(String name, boolean force) {
+        application
+                .audit()
+                .run(
+                        "map-delete",
+                        name,
+                        "deleted",
+                        () -> parts.definitions.define(new CatalogAction.DeleteMap(name, force)));
+    }
+
+    @Override
+    public void addListener(NGridListener listener) {
+        parts.listeners.add(this, listener);
+    }
+
+    @Override
+    public void removeListener(NGridListener listener) {
+        parts.listeners.remove(listener);
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+
+    /** The local replica of a map. */
+    private final class LocalReplica implements ClusterMap.Local {
+        private final String map;
+
+        LocalReplica(String map) {
+            this.map = map;
+        }
+
+        @Override
+        public byte @Nullable [] get(byte[] key) {
+            Optional<String> distrust = parts.engine.distrustReason();
+            if (distrust.isPresent()) {
+                throw new NotExecutedException("not executed: " + distrust.get());
+            }
+            return applied().query(new Query.Get(map, key)) instanceof Answer.Value found ? found.value() : null;
+        }
+
+        @Override
+        public MapWatch watch() {
+            return parts.engine.watch();
+        }
+
+        @Override
+        public ListenerThreads listenerThreads() {
+            return parts.listenerThreads;
+        }
+
+        @Override
+        public @Nullable GridState stateIncluding(long index) {
+            return parts.engine.distrustReason().isEmpty()
+                    ? parts.engine.watch().awaitApplied(index, CATCH_UP_NANOS)
+                    : null;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.ngrid.node;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.consumer.Workers;
+import io.ngrid.node.backup.Backups;
+import io.ngrid.node.client.Application;
+import io.ngrid.node.client.AtomicSteps;
+import io.ngrid.node.client.CatalogClient;
+import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.loop.NodeDependencies;
+import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.management.ManagementAgent;
+import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.Audit;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Constructs, starts and closes the parts of a node. All handles of the node share them. */
+final class NodeParts {
+    private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+
+    final NGridConfig config;
+    final long timeoutNanos;
+    final NodeEngine engine;
+    final EventLoopClient client;
+    final StorageFactory storage;
+    final CatalogClient definitions;
+    final AtomicSteps steps;
+    final Backups backups;
+    final CallbackExecutor callbacks;
+    final ListenerThreads listenerThreads;
+
+    /** Workers are keyed by the class of their listener. */
+    final Workers<Class<?>> workers = new Workers<>();
+
+    final NodeListeners listeners;
+
+    final OpenCodecs codecs = new OpenCodecs();
+    final ManagementAgent management;
+    private volatile boolean started;
+
+    NodeParts(NGridConfig config, NodeDependencies dependencies) {
+        this.config = config;
+        this.storage = dependencies.storage();
+        this.timeoutNanos = config.operationTimeout().toNanos();
+        this.callbacks = new CallbackExecutor("ngrid-" + config.nodeId() + "-callback");
+        this.listenerThreads = new ListenerThreads("ngrid-" + config.nodeId() + "-listener");
+        this.listeners = new NodeListeners(listenerThreads);
+        try {
+            this.engine = new NodeEngine(config, dependencies, this::statusChanged);
+        } catch (RuntimeException e) { // Otherwise each failed start would leak a thread, just when threads are scarce.
+            callbacks.close();
+            throw e;
+        }
+        this.management = new ManagementAgent(config, engine);
+        this.client = new EventLoopClient(engine, System::nanoTime, callbacks);
+        this.backups = new Backups(config, engine, client, storage);
+        this.definitions = new CatalogClient(client, timeoutNanos);
+        this.steps = new AtomicSteps(client, timeoutNanos);
+        engine.onCallback(client::enterCallbackThread);
+    }
+
+    /** Starts the engine and waits until its storage and port are open. */
+    void start() {
+        CompletableFuture<@Nullable RuntimeException> opened = new CompletableFuture<>();
+        engine.start(opened::complete);
+        RuntimeException failure = opened.join(); // uninterruptible, but startup waits only for local work
+        if (failure != null) {
+            close();
+            throw failure;
+        }
+        management.start();
+        started = true;
+        LOG.info(
+                "started node={} version={}",
+                config.nodeId(),
+                Objects.requireNonNull(engine.status()).version());
+    }
+
+    private void statusChanged() {
+        listeners.changed();
+        if (started) {
+            management.statusChanged();
+        }
+    }
+
+    /** @param bundle the bundle's name; empty in plain Java */
+    Application application(String bundle) {
+        return new Application(
+                new Audit(management::audit, new Actor(bundle, Actor.Channel.JAVA)),
+                queue -> management.consumers.of(queue, bundle, System::nanoTime));
+    }
+
+    void close() {
+        workers.closeAll();
+        management.close();
+        engine.close();
+        callbacks.close();
+        listenerThreads.close();
+    }
+}

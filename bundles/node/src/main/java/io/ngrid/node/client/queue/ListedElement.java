@@ -1,0 +1,74 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.ElementState;
+import io.ngrid.api.QueueElement;
+import io.ngrid.node.command.Answer;
+import java.time.Duration;
+import java.util.Optional;
+
+/** An element of a listing. It is decoded on request, so that one undecodable element does not hide the others. */
+final class ListedElement<E> implements QueueElement<E> {
+    private final Answer.Item item;
+    private final byte[] body;
+    private final ElementDecoder<E> decoder;
+
+    ListedElement(Answer.Item item, byte[] body, ElementDecoder<E> decoder) {
+        this.item = item;
+        this.body = body;
+        this.decoder = decoder;
+    }
+
+    @Override
+    public long sequence() {
+        return item.sequence();
+    }
+
+    @Override
+    public ElementState state() {
+        return item.state();
+    }
+
+    @Override
+    public int attempts() {
+        return item.attempts();
+    }
+
+    @Override
+    public Optional<Duration> age() {
+        return duration(item.ageNanos());
+    }
+
+    @Override
+    public Optional<Duration> remaining() {
+        return duration(item.remainingNanos());
+    }
+
+    @Override
+    public Optional<String> node() {
+        return Optional.ofNullable(item.node());
+    }
+
+    @Override
+    public Optional<String> reason() {
+        return Optional.ofNullable(item.reason());
+    }
+
+    @Override
+    public byte[] bytes() {
+        return body.clone();
+    }
+
+    @Override
+    public E element() {
+        return decoder.decode(bytes(), item.sequence(), "left in place");
+    }
+
+    private static Optional<Duration> duration(long nanos) {
+        return nanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
+    }
+
+    @Override
+    public String toString() {
+        return "QueueElement[sequence=" + sequence() + ", state=" + state() + "]";
+    }
+}

@@ -1,0 +1,174 @@
+package io.ngrid.node.command;
+
+import io.ngrid.node.command.ActionCodec.Opcode;
+import java.util.concurrent.Executor;
+
+/**
+ * An operator's actions on single elements, and pausing [Q22]. A queue's name also addresses its dead letters, which keep their sequences.
+ */
+public sealed interface ElementAction extends Action {
+    /** Deletes an element in any state. Returns {@link Result.Flag}: false if it does not exist. */
+    record Delete(String queue, long sequence) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.DELETE_ELEMENT;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(sequence);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.elements().execute(this);
+        }
+    }
+
+    /** Returns a dead letter to its original position. Returns {@link Result.Done}. */
+    record Retry(String queue, long sequence) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RETRY_ELEMENT;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(sequence);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.elements().execute(this);
+        }
+    }
+
+    /** Ends the delay of an element. Returns {@link Result.Done}. */
+    record DeliverNow(String queue, long sequence) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.DELIVER_ELEMENT;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(sequence);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.elements().execute(this);
+        }
+    }
+
+    /**
+     * Removes an element and appends it to a queue. Returns its new sequence as a {@link Result.Count}. The state machine cannot read bodies, so the action carries a copy; the body of a given creation index and sequence never changes.
+     *
+     * @param created the creation index of the queue from which the body was read
+     */
+    record Move(String queue, long created, long sequence, String target, byte[] body) implements ElementAction {
+        @Override
+        public long bytes() {
+            return body.length;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.MOVE_ELEMENT;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.DISK;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(created);
+            out.varint(sequence);
+            out.string(target);
+            out.bytes(body);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.elements().execute(this);
+        }
+    }
+
+    /** Pauses or resumes polls and receives. Returns {@link Result.Done}. */
+    record Pause(String queue, boolean paused) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.PAUSE;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.bool(paused);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.elements().execute(this);
+        }
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(Delete action);
+
+        Result execute(Retry action);
+
+        Result execute(DeliverNow action);
+
+        Result execute(Move action);
+
+        Result execute(Pause action);
+    }
+}

@@ -1,0 +1,279 @@
+package io.ngrid.node.management;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeState;
+import io.ngrid.api.Printable;
+import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.metrics.Consumers;
+import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.NodeReport;
+import io.ngrid.spi.view.NodeStatus;
+import java.io.File;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shares this node's report and the audit events with its peers. It needs neither the log nor a quorum. One thread exchanges messages and another accesses the disk, so that a node with a hung disk still reports.
+ */
+public final class ManagementAgent implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ManagementAgent.class);
+    private static final Logger AUDIT = LoggerFactory.getLogger("io.ngrid.audit");
+    private static final long REPORT_MILLIS = 1_000;
+    private static final long RESEND_NANOS = 3_000_000_000L;
+    private static final int MAX_RESULT = 500;
+
+    /** Messages beyond this backlog are dropped. Reports and events are repeated, and a forwarded call times out. */
+    private static final int MAX_QUEUED = 1_000;
+
+    private record Received(NodeReport report, long nanos) {}
+
+    public final LeaderCalls leader;
+    public final Consumers consumers = new Consumers();
+    private final NodeEngine engine;
+    private final NGridConfig config;
+    private final EventLog events = new EventLog();
+    private final EventFile file;
+    private final ScheduledThreadPoolExecutor exchange;
+    private final ScheduledThreadPoolExecutor disk;
+    private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> eventsSentNanos = new HashMap<>();
+    private final AtomicLong eventIds =
+            new AtomicLong(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
+    private final AtomicBoolean unsaved = new AtomicBoolean();
+    private volatile long freeBytes = -1;
+    private volatile long totalBytes = -1;
+    private @Nullable NodeStatus observed;
+
+    public ManagementAgent(NGridConfig config, NodeEngine engine) {
+        this.config = config;
+        this.engine = engine;
+        leader = new LeaderCalls(engine);
+        file = new EventFile(config.dataDirectory());
+        exchange = executor("management");
+        disk = executor("management-disk");
+    }
+
+    private ScheduledThreadPoolExecutor executor(String role) {
+        String name = "ngrid-" + config.nodeId() + "-" + role;
+        return new ScheduledThreadPoolExecutor(
+                1,
+                task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    thread.setContextClassLoader(null);
+                    return thread;
+                },
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** Starts once the node has locked its data directory. */
+    @SuppressWarnings("FutureReturnValueIgnored") // failures are logged, and close() cancels the tasks
+    public void start() {
+        events.merge(file.read());
+        engine.onManagement((from, body) -> submit(() -> received(from, NoticeCodec.decode(body))));
+        audit(Actor.CLUSTER, "node-started", config.nodeId().value(), true, "version " + status().version());
+        statusChanged();
+        exchange.scheduleWithFixedDelay(logged(this::report), 0, REPORT_MILLIS, TimeUnit.MILLISECONDS);
+        disk.scheduleWithFixedDelay(logged(this::accessDisk), 0, REPORT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Records the cluster events that the latest status implies. */
+    public synchronized void statusChanged() {
+        NodeStatus status = engine.status();
+        if (status != null && !exchange.isShutdown()) {
+            StatusEvents.between(observed, status, this::audit);
+            observed = status;
+        }
+    }
+
+    /** See {@link NodeView#audit}. */
+    public void audit(Actor actor, String action, String target, boolean succeeded, String result) {
+        ClusterEvent event = new ClusterEvent(
+                System.currentTimeMillis(),
+                config.nodeId().value(),
+                bounded(actor.user(), Printable.MAX_VALUE),
+                actor.channel(),
+                action,
+                bounded(target, Printable.MAX_VALUE),
+                succeeded,
+                bounded(result, MAX_RESULT));
+        AUDIT.info(
+                "node={} user={} channel={} action={} target={} succeeded={} result={}",
+                event.node(),
+                quoted(event.user()),
+                event.channel(),
+                action,
+                quoted(event.target()),
+                succeeded,
+                quoted(event.result()));
+        List<EventLog.Entry> added = List.of(new EventLog.Entry(eventIds.incrementAndGet(), event));
+        merge(added);
+        broadcast(new Notice.Events(added));
+    }
+
+    private static String bounded(String text, int max) {
+        String printable = Printable.message(text);
+        return printable.length() <= max
+                ? printable
+                : printable.substring(0, printable.offsetByCodePoints(0, printable.codePointCount(0, max) - 1)) + "...";
+    }
+
+    /** Quotes a value, so that it cannot imitate the fields that follow it. */
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    public List<ClusterEvent> events() {
+        return events.entries().stream().map(EventLog.Entry::event).toList();
+    }
+
+    /** See {@link NodeView#reports}. */
+    public List<NodeReport> reports() {
+        long now = System.nanoTime();
+        return reports.values().stream()
+                .map(received -> received.report()
+                        .withAge(
+                                received.report().node().equals(config.nodeId().value())
+                                        ? 0
+                                        : (now - received.nanos()) / 1_000_000))
+                .toList();
+    }
+
+    public List<LatencyHistogram> histograms() {
+        return Stream.concat(engine.meters().histograms().stream(), consumers.histograms().stream())
+                .toList();
+    }
+
+    private void report() {
+        statusChanged();
+        NodeStatus status = status();
+        NodeMeters meters = engine.meters();
+        long now = System.nanoTime();
+        String self = status.node().value();
+        NodeReport report = new NodeReport(
+                self,
+                0,
+                status.state(),
+                Printable.message(status.reason()),
+                meters.writes.recent(now),
+                meters.reads.recent(now),
+                meters.fsyncs.recent(now),
+                status.state() == NodeState.LEADER ? meters.acks(now) : Map.of(),
+                Math.max(
+                        status.log().lagEntries(),
+                        status.log().commitIndex() - status.applied().index()),
+                freeBytes,
+                totalBytes,
+                engine.certificateExpiryMillis(),
+                consumers.report(self, now));
+        reports.put(status.node(), new Received(report, now));
+        Set<NodeId> known =
+                status.peers().stream().map(NodeStatus.PeerView::node).collect(Collectors.toSet());
+        reports.keySet().removeIf(node -> !known.contains(node) && !node.equals(status.node()));
+        eventsSentNanos.keySet().retainAll(known);
+        broadcast(new Notice.Report(report, events.digest()));
+    }
+
+    private void received(NodeId from, Notice notice) {
+        if (notice instanceof Notice.Report report && report.report().node().equals(from.value())) {
+            long now = System.nanoTime();
+            reports.put(from, new Received(report.report(), now));
+            if (report.digest() != events.digest()
+                    && now - eventsSentNanos.getOrDefault(from, now - RESEND_NANOS) >= RESEND_NANOS) {
+                eventsSentNanos.put(from, now);
+                var unused = engine.operations().send(from, NoticeCodec.encode(new Notice.Events(events.entries())));
+            }
+        } else if (notice instanceof Notice.Events more) {
+            merge(more.entries());
+        } else if (notice instanceof Notice.Call call) {
+            leader.received(from, call);
+        } else if (notice instanceof Notice.Reply reply) {
+            leader.received(reply);
+        }
+    }
+
+    private void merge(List<EventLog.Entry> entries) {
+        if (events.merge(entries)) {
+            unsaved.set(true);
+        }
+    }
+
+    /** Peers that miss a notice, or do not support it, are skipped; the next report repairs the difference. */
+    private void broadcast(Notice notice) {
+        byte[] body = NoticeCodec.encode(notice);
+        for (NodeStatus.PeerView peer : status().peers()) {
+            if (peer.connected()) {
+                var unused = engine.operations().send(peer.node(), body);
+            }
+        }
+    }
+
+    private void accessDisk() {
+        File directory = config.dataDirectory().toFile();
+        long total = directory.getTotalSpace(); // 0 on failure
+        freeBytes = total == 0 ? -1 : directory.getUsableSpace();
+        totalBytes = total == 0 ? -1 : total;
+        if (unsaved.getAndSet(false) && !file.write(events.entries())) {
+            unsaved.set(true);
+        }
+    }
+
+    private void submit(Runnable task) {
+        if (exchange.getQueue().size() < MAX_QUEUED) {
+            exchange.execute(logged(task));
+        }
+    }
+
+    private Runnable logged(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.warn(
+                        "node={} ignores a failed management task: {}",
+                        config.nodeId(),
+                        Printable.message(e.toString()));
+            }
+        };
+    }
+
+    private NodeStatus status() {
+        return Objects.requireNonNull(engine.status());
+    }
+
+    /** Saves the events. Must precede the engine's close, which unlocks the data directory. */
+    @Override
+    public void close() {
+        if (disk.getPoolSize() > 0) {
+            disk.execute(logged(this::accessDisk));
+        }
+        exchange.shutdown();
+        disk.shutdown();
+        try {
+            if (!disk.awaitTermination(2, TimeUnit.SECONDS) || !exchange.awaitTermination(2, TimeUnit.SECONDS)) {
+                LOG.warn("node={} could not save its events in time; the other nodes have copies", config.nodeId());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.ngrid.node.management;
+
+import io.ngrid.spi.view.NodeReport;
+import java.util.List;
+
+/** The body of a MANAGEMENT frame. */
+sealed interface Notice {
+    /** @param digest the digest of the sender's events */
+    record Report(NodeReport report, long digest) implements Notice {}
+
+    record Events(List<EventLog.Entry> entries) implements Notice {}
+
+    /** Asks the leader to run an operation. */
+    record Call(long id, Command command, String argument) implements Notice {}
+
+    /** The result of a {@link Call}, or its error message. */
+    record Reply(long id, boolean succeeded, String text) implements Notice {}
+
+    /** The operations that only the leader can run. The codes are part of the wire format. */
+    enum Command {
+        TRANSFER(1),
+        PROMOTE(2),
+        REMOVE(3),
+        QUORUM(4),
+        UPGRADE(5);
+
+        final int code;
+
+        Command(int code) {
+            this.code = code;
+        }
+    }
+}

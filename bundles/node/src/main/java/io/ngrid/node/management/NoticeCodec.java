@@ -1,0 +1,160 @@
+package io.ngrid.node.management;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.ByteWriter;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.NodeReport;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Binary encoding of a {@link Notice}. Enum constants are written by name. Later releases may add codes and append fields. */
+final class NoticeCodec {
+    private static final int REPORT = 1;
+    private static final int EVENTS = 2;
+    private static final int CALL = 3;
+    private static final int REPLY = 4;
+
+    private NoticeCodec() {}
+
+    static byte[] encode(Notice notice) {
+        return ByteWriter.encode(out -> {
+            if (notice instanceof Notice.Report report) {
+                out.u8(REPORT);
+                out.fixed(report.digest());
+                write(out, report.report());
+            } else if (notice instanceof Notice.Events events) {
+                out.u8(EVENTS);
+                out.varint(events.entries().size());
+                events.entries().forEach(entry -> write(out, entry));
+            } else if (notice instanceof Notice.Call call) {
+                out.u8(CALL);
+                out.fixed(call.id());
+                out.u8(call.command().code);
+                out.string(call.argument());
+            } else {
+                Notice.Reply reply = (Notice.Reply) notice;
+                out.u8(REPLY);
+                out.fixed(reply.id());
+                out.bool(reply.succeeded());
+                out.string(reply.text());
+            }
+        });
+    }
+
+    /** @throws IllegalArgumentException if it is malformed or unknown */
+    static Notice decode(byte[] body) {
+        ByteReader in = new ByteReader(body);
+        int code = in.u8();
+        return switch (code) {
+            case REPORT -> report(in);
+            case EVENTS -> new Notice.Events(in.list(in.varint(), NoticeCodec::entry));
+            case CALL ->
+                new Notice.Call(
+                        in.fixed(),
+                        in.constant("command", Notice.Command.values(), command -> command.code),
+                        in.string());
+            case REPLY -> new Notice.Reply(in.fixed(), in.bool(), in.string());
+            default -> throw new IllegalArgumentException("unknown management message " + code);
+        };
+    }
+
+    private static void write(ByteWriter out, NodeReport report) {
+        out.string(report.node());
+        out.string(report.state().name());
+        out.string(report.reason());
+        write(out, report.writes());
+        write(out, report.reads());
+        write(out, report.fsyncs());
+        out.varint(report.acks().size());
+        report.acks().forEach((peer, latency) -> {
+            out.string(peer);
+            write(out, latency);
+        });
+        out.varint(report.lagEntries());
+        out.varint(report.diskFreeBytes());
+        out.varint(report.diskTotalBytes());
+        out.varint(report.certificateExpiryMillis());
+        out.varint(report.consumers().size());
+        for (ConsumerReport consumer : report.consumers()) {
+            out.string(consumer.queue());
+            out.string(consumer.bundle());
+            out.varint(consumer.idleMillis());
+            write(out, consumer.handling());
+        }
+    }
+
+    private static Notice.Report report(ByteReader in) {
+        long digest = in.fixed();
+        String node = in.string();
+        return new Notice.Report(
+                new NodeReport(
+                        node,
+                        0,
+                        NodeState.valueOf(in.string()),
+                        in.string(),
+                        latency(in),
+                        latency(in),
+                        latency(in),
+                        acks(in),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.list(
+                                in.varint(),
+                                each -> new ConsumerReport(
+                                        each.string(), node, each.string(), each.varint(), latency(each)))),
+                digest);
+    }
+
+    private static Map<String, Latency> acks(ByteReader in) {
+        Map<String, Latency> acks = new TreeMap<>();
+        for (long left = in.varint(); left > 0; left--) {
+            acks.put(in.string(), latency(in));
+        }
+        return acks;
+    }
+
+    private static void write(ByteWriter out, Latency latency) {
+        out.varint(latency.samples());
+        out.varint(latency.p50Micros());
+        out.varint(latency.p90Micros());
+        out.varint(latency.p99Micros());
+        out.varint(latency.maxMicros());
+    }
+
+    private static Latency latency(ByteReader in) {
+        return new Latency(in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
+    }
+
+    private static void write(ByteWriter out, EventLog.Entry entry) {
+        ClusterEvent event = entry.event();
+        out.fixed(entry.id());
+        out.varint(event.timeMillis());
+        out.string(event.node());
+        out.string(event.user());
+        out.string(event.channel().name());
+        out.string(event.action());
+        out.string(event.target());
+        out.bool(event.succeeded());
+        out.string(event.result());
+    }
+
+    private static EventLog.Entry entry(ByteReader in) {
+        return new EventLog.Entry(
+                in.fixed(),
+                new ClusterEvent(
+                        in.varint(),
+                        in.string(),
+                        in.string(),
+                        Actor.Channel.valueOf(in.string()),
+                        in.string(),
+                        in.string(),
+                        in.bool(),
+                        in.string()));
+    }
+}

@@ -1,0 +1,65 @@
+package io.ngrid.node.metrics;
+
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.LatencyHistogram;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The consumers on this node, by queue and bundle. Thread-safe. */
+public final class Consumers {
+    /** Keeps a report far below the frame limit. */
+    public static final int MAX_REPORTED = 10_000;
+
+    private static final long RETENTION_NANOS = 10 * ConsumerMeter.GRACE_NANOS;
+
+    private record Key(String queue, String bundle) {}
+
+    private final Map<Key, ConsumerMeter> meters = new ConcurrentHashMap<>();
+
+    /** Returns the source of a meter. Idle meters are discarded, so callers must not keep one. */
+    public Supplier<ConsumerMeter> of(String queue, String bundle, LongSupplier clock) {
+        Key key = new Key(queue, bundle);
+        return () -> {
+            ConsumerMeter meter = meters.get(key);
+            return meter != null ? meter : meters.computeIfAbsent(key, absent -> new ConsumerMeter(clock.getAsLong()));
+        };
+    }
+
+    /** Lists the active consumers, and discards those that have been idle for ten minutes. */
+    public List<ConsumerReport> report(String node, long now) {
+        meters.values().removeIf(meter -> !meter.isActive(now) && meter.idleNanos(now) > RETENTION_NANOS);
+        return meters.entrySet().stream()
+                .filter(entry -> entry.getValue().isActive(now))
+                .limit(MAX_REPORTED)
+                .map(entry -> new ConsumerReport(
+                        entry.getKey().queue(),
+                        node,
+                        entry.getKey().bundle(),
+                        entry.getValue().idleNanos(now) / 1_000_000,
+                        entry.getValue().handling.recent(now)))
+                .toList();
+    }
+
+    /** The handling times by queue, summed over its bundles. */
+    public List<LatencyHistogram> histograms() {
+        Map<String, LatencyHistogram> byQueue = new TreeMap<>();
+        meters.forEach((key, meter) -> byQueue.merge(
+                key.queue(), meter.handling.histogram(LatencyHistogram.Kind.HANDLING, key.queue()), Consumers::sum));
+        return List.copyOf(byQueue.values());
+    }
+
+    private static LatencyHistogram sum(LatencyHistogram a, LatencyHistogram b) {
+        return new LatencyHistogram(
+                a.kind(),
+                a.subject(),
+                IntStream.range(0, a.counts().size())
+                        .mapToObj(i -> a.counts().get(i) + b.counts().get(i))
+                        .toList(),
+                a.sumMicros() + b.sumMicros());
+    }
+}

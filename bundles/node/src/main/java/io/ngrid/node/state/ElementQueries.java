@@ -1,0 +1,112 @@
+package io.ngrid.node.state;
+
+import io.ngrid.api.ElementState;
+import io.ngrid.api.QueueAdmin;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+
+/** Lists elements with their delivery state [Q22]. */
+final class ElementQueries {
+    /** Queries run on the event loop, so one examines at most this many records, and the caller continues with another. */
+    static final int MAX_SCAN = 50_000;
+
+    private ElementQueries() {}
+
+    static Answer.Listing list(GridState state, QueueState queue, Query.Listing query) {
+        QueueState letters =
+                queue.deadLetters() == null ? queue : Objects.requireNonNull(state.queue(queue.deadLetters()));
+        ElementState wanted = query.state();
+        long from = query.sequence();
+        int max = Math.min(query.max(), QueueAdmin.MAX_PAGE);
+        if (wanted == null) {
+            QueueState holder = queue.contains(from) ? queue : letters;
+            return new Answer.Listing(
+                    queue.created(),
+                    holder.contains(from)
+                            ? List.of(
+                                    item(state, holder, from, holder == queue ? state(queue, from) : ElementState.DEAD))
+                            : List.of(),
+                    Answer.Listing.END);
+        }
+        DeliveryState.Held held = queue.deliveries().held();
+        return switch (wanted) {
+            case READY -> ready(state, queue, from, max);
+            case DELAYED ->
+                scan(state, queue, wanted, held.delayed() + held.returned() == 0 ? Answer.Listing.END : from, max);
+            case IN_FLIGHT -> scan(state, queue, wanted, held.inFlight() == 0 ? Answer.Listing.END : from, max);
+            case DEAD -> scan(state, letters, wanted, letters.origin() == null ? Answer.Listing.END : from, max);
+        };
+    }
+
+    private static Answer.Listing ready(GridState state, QueueState queue, long from, int max) {
+        List<Long> sequences = queue.readyFrom(from, max + 1L);
+        return new Answer.Listing(
+                queue.created(),
+                sequences.stream()
+                        .limit(max)
+                        .map(sequence -> item(state, queue, sequence, ElementState.READY))
+                        .toList(),
+                sequences.size() > max ? sequences.get(max) : Answer.Listing.END);
+    }
+
+    /** Every element that is not ready has a record, and so has every dead letter. */
+    private static Answer.Listing scan(GridState state, QueueState queue, ElementState wanted, long from, int max) {
+        List<Answer.Item> items = new ArrayList<>();
+        Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().from(from);
+        for (int scanned = 0; records.hasNext(); scanned++) {
+            Node<DeliveryRecord> next = records.next();
+            boolean matches = wanted == ElementState.DEAD || state(next.value) == wanted;
+            if (scanned == MAX_SCAN || (matches && items.size() == max)) {
+                return new Answer.Listing(queue.created(), items, next.key);
+            }
+            if (matches) {
+                items.add(item(state, queue, next.key, wanted));
+            }
+        }
+        return new Answer.Listing(queue.created(), items, Answer.Listing.END);
+    }
+
+    private static ElementState state(QueueState queue, long sequence) {
+        DeliveryRecord record = queue.deliveries().records().get(sequence);
+        return record == null ? ElementState.READY : state(record);
+    }
+
+    private static ElementState state(DeliveryRecord record) {
+        return switch (record.status()) {
+            case READY -> ElementState.READY;
+            case IN_FLIGHT -> ElementState.IN_FLIGHT;
+            case DELAYED, RETURNED -> ElementState.DELAYED;
+        };
+    }
+
+    private static Answer.Item item(GridState state, QueueState queue, long sequence, ElementState shown) {
+        DeliveryRecord record = queue.deliveries().records().get(sequence);
+        long offered = queue.deliveries().offerTimes().offeredBy(sequence);
+        long age = offered == Long.MAX_VALUE ? -1 : Math.max(0, state.time() - offered);
+        if (record == null) {
+            return new Answer.Item(sequence, shown, 0, age, -1, null, null);
+        }
+        long remaining = record.status() == DeliveryRecord.Status.READY || shown == ElementState.DEAD
+                ? -1
+                : Math.max(0, record.deadline() - state.time());
+        DeliveryRecord.DeadLetter letter = record.deadLetter();
+        return letter == null
+                ? new Answer.Item(sequence, shown, record.attempts(), age, remaining, record.node(), null)
+                : new Answer.Item(
+                        sequence,
+                        shown,
+                        letter.attempts(),
+                        state.time() - letter.time(),
+                        remaining,
+                        record.node(),
+                        letter.reason());
+    }
+}
