@@ -63,6 +63,14 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-metrics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-example-producer</artifactId>
     </dependency>
     <dependency>
@@ -213,6 +221,8 @@
               <javase>17</javase>
               <framework>
                 <feature>framework</feature>
+                <!-- The features ngrid-metrics and ngrid-console leave the HTTP server to the user. -->
+                <feature>felix-http</feature>
               </framework>
               <features>
                 <feature>ngrid*</feature>

@@ -131,7 +131,10 @@
             <feature>ssh</feature>
             <feature>system</feature>
             <feature>wrap</feature>
+            <feature>felix-http</feature>
             <feature>ngrid</feature>
+            <feature>ngrid-metrics</feature>
+            <feature>ngrid-console</feature>
           </bootFeatures>
           <!-- In the system repository, not installed. -->
           <installedFeatures>

@@ -33,6 +33,8 @@
     <publish module="node"/>
     <publish module="management"/>
     <publish module="shell"/>
+    <publish module="metrics"/>
+    <publish module="console"/>
     <publish module="ngrid" artifact="ngrid"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>
     <publish module="examples/consumer" artifact="ngrid-example-consumer"/>

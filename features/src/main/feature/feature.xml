@@ -22,6 +22,26 @@
       <condition>shell</condition>
       <bundle>mvn:io.ngrid/ngrid-shell/${project.version}</bundle>
     </conditional>
+    <!-- Here and not in the features below, so that feature:install -u ngrid/VERSION replaces all bundles together. -->
+    <conditional>
+      <condition>ngrid-metrics</condition>
+      <bundle>mvn:io.ngrid/ngrid-metrics/${project.version}</bundle>
+    </conditional>
+    <conditional>
+      <condition>ngrid-console</condition>
+      <bundle>mvn:io.ngrid/ngrid-console/${project.version}</bundle>
+    </conditional>
+  </feature>
+
+  <!-- These two do not install an HTTP server, because Karaf's servers listen on all addresses by default. -->
+  <feature name="ngrid-metrics" version="${project.version}" description="Prometheus, liveness and readiness endpoints; needs felix-http or http-whiteboard">
+    <feature>ngrid</feature>
+    <requirement>osgi.implementation;filter:="(osgi.implementation=osgi.http)"</requirement>
+  </feature>
+
+  <feature name="ngrid-console" version="${project.version}" description="Web console and JSON API; needs felix-http or http-whiteboard">
+    <feature>ngrid</feature>
+    <requirement>osgi.implementation;filter:="(osgi.implementation=osgi.http)"</requirement>
   </feature>
 
   <feature name="ngrid-core" version="${project.version}" description="NGrid without configuration and shell commands">

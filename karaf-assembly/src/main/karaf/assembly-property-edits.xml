@@ -15,6 +15,19 @@
       <key>sftpEnabled</key>
       <value>false</value>
     </edit>
+    <!-- Felix HTTP starts before it receives its configuration, and would briefly listen on port 8080 of all addresses. -->
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>org.apache.felix.http.enable</key>
+      <value>false</value>
+    </edit>
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>org.apache.felix.http.host</key>
+      <value>127.0.0.1</value>
+    </edit>
     <!-- Do not read or write the user's Maven repository: system/ has all artifacts. -->
     <edit>
       <file>org.ops4j.pax.url.mvn.cfg</file>

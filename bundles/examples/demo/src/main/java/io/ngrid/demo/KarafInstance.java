@@ -18,17 +18,20 @@ import org.jspecify.annotations.Nullable;
  * {@code bin/karaf server}, so that the child process is the JVM itself.
  */
 public final class KarafInstance {
+    private static final String FELIX_HTTP = "org.apache.felix.http.cfg";
+
     private final Path home;
     private final Path base;
     private final String nodeId;
     private final int rmiRegistryPort;
     private final int rmiServerPort;
     private final int sshPort;
+    private int httpPort = -1;
     private Path javaHome = Path.of(System.getProperty("java.home"));
     private @Nullable Process process;
 
     /**
-     * Creates a base directory.
+     * Creates a base directory. HTTP is off until {@link #enableHttp} is called.
      *
      * @param home the distribution
      * @param base the new base directory, or the distribution itself to run it in place
@@ -55,6 +58,37 @@ public final class KarafInstance {
                 "org.apache.karaf.management.cfg",
                 Map.of("rmiRegistryPort", "" + rmiRegistryPort, "rmiServerPort", "" + rmiServerPort));
         edit("org.apache.karaf.shell.cfg", Map.of("sshHost", "127.0.0.1", "sshPort", "" + sshPort));
+        if (Files.exists(base.resolve("etc").resolve(FELIX_HTTP))) {
+            edit(FELIX_HTTP, Map.of("org.apache.felix.http.enable", "false"));
+        }
+    }
+
+    /**
+     * Configures Felix HTTP and Pax Web, whichever is installed, to listen on loopback.
+     *
+     * @param port the HTTP port
+     * @throws IOException if the files cannot be written
+     */
+    public void enableHttp(int port) throws IOException {
+        httpPort = port;
+        edit(
+                FELIX_HTTP,
+                Map.of(
+                        "org.apache.felix.http.enable", "true",
+                        "org.apache.felix.http.host", "127.0.0.1",
+                        "org.osgi.service.http.port", "" + port));
+        edit(
+                "org.ops4j.pax.web.cfg",
+                Map.of("org.ops4j.pax.web.listening.addresses", "127.0.0.1", "org.osgi.service.http.port", "" + port));
+    }
+
+    /**
+     * Returns the HTTP port.
+     *
+     * @return the port, or -1 if HTTP is off
+     */
+    public int httpPort() {
+        return httpPort;
     }
 
     private static void copy(Path from, Path to) throws IOException {

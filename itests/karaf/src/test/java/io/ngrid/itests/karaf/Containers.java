@@ -40,6 +40,7 @@ final class Containers {
                 systemProperty(RolesCase.SOURCES)
                         .value(Path.of("../..").toAbsolutePath().normalize().toString()),
                 systemProperty(OtherNode.PORTS).value(ports[0] + "," + ports[1]),
+                editConfigurationFilePut("etc/org.apache.felix.http.cfg", "org.apache.felix.http.enable", "false"),
                 editConfigurationFilePut("etc/config.properties", "felix.fileinstall.poll", "100"));
     }
 
