@@ -17,6 +17,7 @@ import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -32,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -156,13 +158,14 @@ class FeatureLevelTest {
                         .hasMessage("not executed: the cluster is at feature level 0, which lacks deliveries: "
                                 + "node-3 supports level 0: upgrade it"));
 
-        assertThatThrownBy(() -> engine(1).operations().upgrade(false).join())
-                .hasMessageContaining("node-3 is the leader: run the command there");
+        assertThatThrownBy(() -> ((NodeView) node(1)).upgrade(false))
+                .hasMessageContaining("a release that cannot forward commands: run the command there");
         start(3, NEW);
         await().atMost(TIMEOUT).until(() -> node(3).state() == NodeState.LEADER);
         offerOn(3, "five"); // waits until it accepts writes
-        assertThat(engine(3).operations().upgrade(false).join())
-                .isEqualTo("the cluster goes from feature level 0 to " + NEW);
+        await().atMost(TIMEOUT)
+                .until(() -> node(1).leader().equals(Optional.of(node(3).id())) && node(1).epoch() == node(3).epoch());
+        assertThat(((NodeView) node(1)).upgrade(false)).isEqualTo("the cluster goes from feature level 0 to " + NEW);
         await().atMost(TIMEOUT).until(() -> level(1) == NEW && level(2) == NEW && level(3) == NEW);
         offerOn(3, "six");
 

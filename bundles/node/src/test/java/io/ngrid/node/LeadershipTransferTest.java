@@ -1,7 +1,6 @@
 package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
@@ -134,10 +133,12 @@ class LeadershipTransferTest {
             await().atMost(Timeouts.HANG)
                     .until(() -> id(3).equals(nodes.get(0).leader().orElse(null)));
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
-            assertThatThrownBy(() -> transfer(1, id(2))).hasMessage("node-3 is the leader: run the command there");
+
             assertThat(transfer(1, id(3)).summary()).isEqualTo("node-3 leads now, after 0 ms");
             long from = System.nanoTime();
-            assertThat(transfer(3, id(2)).leader()).isEqualTo(id(2));
+            assertThat(transfer(1, id(2)).leader())
+                    .as("forwarded to the leader")
+                    .isEqualTo(id(2));
             assertThat(transfer(2, id(3)).leader()).isEqualTo(id(3));
             await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             long epoch = nodes.get(2).epoch(); // the other nodes' status may be stale

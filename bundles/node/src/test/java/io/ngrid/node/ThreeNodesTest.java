@@ -8,6 +8,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
@@ -17,7 +18,6 @@ import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
-import io.ngrid.spi.view.TextOperations;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -305,11 +305,14 @@ class ThreeNodesTest {
         }
         long before = indexOfAnOffer();
         for (int node = 1; node <= 3; node++) {
-            TextOperations text = new TextOperations(nodes.node(node));
-            assertThat(text.browse("looked-at", 0, 10)).hasSize(3);
-            assertThat(text.peek("looked-at")).isEqualTo("x");
-            assertThat(text.keys("looked-at", 10)).containsExactly("key");
-            assertThat(text.get("looked-at", "key")).isEqualTo("value");
+            NGridNode managed = ((NodeView) nodes.node(node)).managedNode();
+            DistributedQueue<byte[]> queue = managed.queue(QueueSettings.of("looked-at", "string"), Codecs.bytes());
+            DistributedMap<byte[], byte[]> entries = managed.map(settings, Codecs.bytes(), Codecs.bytes());
+            assertThat(queue.browse(0, 10)).hasSize(3);
+            assertThat(queue.peek()).asString().isEqualTo("x");
+            assertThat(queue.admin().list(ElementState.READY, 0, 10).elements()).hasSize(3);
+            assertThat(entries.keySet().stream().map(Codecs.string()::decode)).containsExactly("key");
+            assertThat(entries.get(Codecs.string().encode("key"))).asString().isEqualTo("value");
             assertThat(queue(node, "looked-at").size()).isEqualTo(3);
         }
         assertThat(indexOfAnOffer()).as("the next entry").isEqualTo(before + 1);

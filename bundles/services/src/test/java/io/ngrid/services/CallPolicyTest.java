@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueAdmin;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -22,7 +23,12 @@ import org.junit.jupiter.api.Test;
 
 class CallPolicyTest {
     private static final List<Method> METHODS = Stream.of(
-                    DistributedQueue.class, DistributedMap.class, Delivery.class, Set.class, Collection.class)
+                    DistributedQueue.class,
+                    DistributedMap.class,
+                    Delivery.class,
+                    QueueAdmin.class,
+                    Set.class,
+                    Collection.class)
             .flatMap(type -> interceptedMethods(type).stream())
             .filter(method -> method.getDeclaringClass() != Object.class)
             .toList();

@@ -19,7 +19,7 @@ final class EventLog {
     /** So that repeated elections, or an application that clears a queue in a loop, cannot displace every operator's change. */
     static final int MAX_PER_AUTOMATIC_CHANNEL = 400;
 
-    /** @param id identifies the event, and orders those that one node records in the same millisecond */
+    /** An event with its unique ID, which orders those that one node records in the same millisecond */
     record Entry(long id, ClusterEvent event) {}
 
     private static final Comparator<Entry> NEWEST_FIRST = Comparator.<Entry>comparingLong(

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderCalls {
     private static final long CHECK_MILLIS = 200;
 
-    /** A promotion waits for the learner to catch up. This limit only guards against a lost reply. */
+    /** The leader applies its own timeouts. This one only guards against a lost reply. */
     private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final NodeEngine engine;
@@ -132,10 +132,10 @@ public final class LeaderCalls {
 
     /** Runs a peer's call. It is never forwarded again, so calls cannot circulate. */
     void received(NodeId from, Notice.Call call) {
-        var unused = execute(call.command(), call.argument()).handle((result, error) -> {
+        var unused = execute(call.command(), call.argument()).whenComplete((result, error) -> {
             Throwable cause =
                     error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-            return engine.operations()
+            var unusedSend = engine.operations()
                     .send(
                             from,
                             NoticeCodec.encode(new Notice.Reply(

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The body of a MANAGEMENT frame. */
 sealed interface Notice {
-    /** @param digest the digest of the sender's events */
+    /** The sender's measurements, and the digest of its events. */
     record Report(NodeReport report, long digest) implements Notice {}
 
     record Events(List<EventLog.Entry> entries) implements Notice {}

@@ -45,7 +45,7 @@ final class NoticeCodec {
         });
     }
 
-    /** @throws IllegalArgumentException if it is malformed or unknown */
+    /** Throws {@link IllegalArgumentException} if the body is malformed or unknown. */
     static Notice decode(byte[] body) {
         ByteReader in = new ByteReader(body);
         int code = in.u8();

@@ -39,7 +39,7 @@ final class QuorumCheck implements NGridListener {
         if (actual != (configured == 0 ? voters / 2 + 1 : configured)) {
             String value = configured == 0 ? "majority" : Integer.toString(configured);
             log.accept(
-                    "%s: replication.quorum = %s is ignored: the cluster uses %s of %s; correct the file, or run ngrid:quorum-set %s on the leader"
+                    "%s: replication.quorum = %s is ignored: the cluster uses %s of %s; correct the file, or run ngrid:quorum-set %s"
                             .formatted(source, value, actual, voters, value));
         }
     }

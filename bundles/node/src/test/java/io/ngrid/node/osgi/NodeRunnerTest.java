@@ -226,7 +226,7 @@ class NodeRunnerTest {
 
         assertThat(warnings)
                 .containsExactly("c.cfg: replication.quorum = 2 is ignored: the cluster uses 1 of 1;"
-                        + " correct the file, or run ngrid:quorum-set 2 on the leader");
+                        + " correct the file, or run ngrid:quorum-set 2");
     }
 
     private static List<String> threads() {

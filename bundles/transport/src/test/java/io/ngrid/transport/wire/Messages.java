@@ -20,6 +20,7 @@ import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LeadershipTransfer;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
@@ -73,6 +74,7 @@ final class Messages {
                 new SnapshotAck(number(), position(), number(), SnapshotAck.Outcome.values()[random.nextInt(3)]),
                 new ClientRequest(bytes()),
                 new ClientResponse(bytes()),
+                new ManagementMessage(bytes()),
                 new ClockReport(number(), number(), number(), number(), number(), flag()),
                 new FormationNotice(
                         new StorageId(uuid()), list(this::node), random.nextInt(8), flag() ? entry() : null),

@@ -25,6 +25,8 @@ class MembersIT {
             "has not caught up yet",
             "another change is in progress",
             "is the leader: run the command there",
+            "has become the leader",
+            "is unreachable; try again",
             "has no leader");
 
     /** Responses that mean the change is complete, possibly by a previous leader. */

@@ -1,0 +1,111 @@
+package io.ngrid.node.management;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.NodeReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EventLogTest {
+    @Test
+    void nodesConvergeInWhateverOrderTheyMerge() {
+        List<EventLog.Entry> all = IntStream.range(0, 3_000)
+                .mapToObj(i -> entry(i, i / 7, Actor.Channel.values()[i % 5]))
+                .toList();
+        EventLog first = new EventLog();
+        EventLog second = new EventLog();
+        all.stream().filter(entry -> entry.id() % 3 == 0).forEach(entry -> first.merge(List.of(entry)));
+        second.merge(all.stream().filter(entry -> entry.id() % 3 != 0).toList());
+        assertThat(first.digest()).isNotEqualTo(second.digest());
+        List<EventLog.Entry> sent = first.entries();
+        first.merge(second.entries());
+        second.merge(sent);
+        assertThat(first.entries())
+                .hasSize(EventLog.MAX)
+                .isEqualTo(second.entries())
+                .startsWith(all.get(2_999))
+                .endsWith(all.get(2_000));
+        assertThat(first.digest()).isEqualTo(second.digest());
+        assertThat(first.merge(all)).isFalse();
+    }
+
+    @Test
+    void automaticEventsDoNotDisplaceAnOperatorsChange() {
+        EventLog log = new EventLog();
+        EventLog.Entry purge = entry(0, 0, Actor.Channel.SHELL);
+        log.merge(List.of(purge));
+        log.merge(IntStream.range(1, 5_000)
+                .mapToObj(i -> entry(i, i, i % 2 == 0 ? Actor.Channel.CLUSTER : Actor.Channel.JAVA))
+                .toList());
+        assertThat(log.entries())
+                .hasSize(2 * EventLog.MAX_PER_AUTOMATIC_CHANNEL + 1)
+                .endsWith(purge);
+    }
+
+    @Test
+    void fileKeepsEntriesAndIgnoresCorruption(@TempDir Path directory) throws IOException {
+        EventFile file = new EventFile(directory);
+        assertThat(file.read()).isEmpty();
+        List<EventLog.Entry> entries = List.of(entry(-5, 1, Actor.Channel.JMX));
+        assertThat(file.write(entries)).isTrue();
+        assertThat(file.read()).isEqualTo(entries);
+        byte[] intact = Files.readAllBytes(directory.resolve(EventFile.NAME));
+        for (int i = 0; i < intact.length; i++) {
+            byte[] flipped = intact.clone();
+            flipped[i] ^= 1;
+            Files.write(directory.resolve(EventFile.NAME), flipped);
+            assertThat(file.read()).isEmpty();
+            Files.write(directory.resolve(EventFile.NAME), Arrays.copyOf(intact, i));
+            assertThat(file.read()).isEmpty();
+        }
+        assertThat(new EventFile(directory.resolve("missing")).write(entries)).isFalse();
+    }
+
+    @Test
+    void noticesRoundTripAndRejectTruncation() {
+        Latency latency = new Latency(1, 2, 3, 4, 5);
+        NodeReport report = new NodeReport(
+                "n",
+                0,
+                NodeState.LEADER,
+                "r",
+                latency,
+                Latency.NONE,
+                latency,
+                Map.of("m", latency),
+                6,
+                -1,
+                8,
+                9,
+                List.of(new ConsumerReport("q", "n", "b", 10, latency)));
+        for (Notice notice : List.of(
+                new Notice.Report(report, -1),
+                new Notice.Events(List.of(entry(1, 2, Actor.Channel.HTTP))),
+                new Notice.Call(-3, Notice.Command.QUORUM, "2"),
+                new Notice.Reply(4, false, "no"))) {
+            byte[] body = NoticeCodec.encode(notice);
+            assertThat(NoticeCodec.decode(body)).isEqualTo(notice);
+            IntStream.range(0, body.length)
+                    .forEach(length -> assertThatThrownBy(() -> NoticeCodec.decode(Arrays.copyOf(body, length)))
+                            .isInstanceOf(IllegalArgumentException.class));
+        }
+    }
+
+    private static EventLog.Entry entry(long id, long time, Actor.Channel channel) {
+        return new EventLog.Entry(id, new ClusterEvent(time, "n", "u", channel, "a", "t", true, "r"));
+    }
+}
