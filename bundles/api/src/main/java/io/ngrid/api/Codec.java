@@ -12,6 +12,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * threads. The encoded form must depend only on the object. A codec for map keys must be deterministic, because keys
  * are compared by their encoded bytes.
  *
+ * <p>In OSGi, a codec that is registered as a service with the property {@code ngrid.codec} can be named in the settings
+ * of a queue or map; see {@link CodecFactory}.
+ *
  * @param <T> the type of the objects
  */
 @ConsumerType
@@ -19,7 +22,7 @@ public interface Codec<T> {
     /**
      * Returns the name that identifies this codec in the settings of a queue or map.
      *
-     * @return {@code bytes}, {@code string}, {@code kryo} or the name of a custom codec
+     * @return {@code bytes}, {@code string}, {@code kryo}, {@code json} or the name of a custom codec
      */
     String name();
 

@@ -16,9 +16,14 @@ import java.time.Duration;
  * @param handlingMax the maximum processing time for one element; at least {@code lease}. When it is exceeded, the
  *     listener is interrupted and the attempt fails. The element returns to the queue when the listener returns or the
  *     lease expires
+ * @param retryDelay the delay after the first failed attempt; {@link #MIN_RETRY_DELAY} to {@link #LONGEST_RETRY_DELAY}.
+ *     It doubles with each further attempt, and each delay varies randomly by up to 20 percent
+ * @param retryDelayMax the limit up to which the delay doubles; {@code retryDelay} to {@link #LONGEST_RETRY_DELAY}
+ * @param shutdownGrace the time that running listeners have to finish when the consumer, its bundle or its node stops;
+ *     zero to {@link #MAX_SHUTDOWN_GRACE}
  * @since 1.1
  */
-public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax) {
+public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax, Duration retryDelay, Duration retryDelayMax, Duration shutdownGrace) {
     /** The maximum {@code concurrency}. */
     public static final int MAX_CONCURRENCY = 1_000;
 
@@ -40,7 +45,31 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
     /** The maximum {@code handlingMax}. */
     public static final Duration LONGEST_HANDLING_MAX = Duration.ofDays(365);
 
-    /** The defaults: concurrency 1, no prefetch, a 30-second lease and at most one hour per element. */
+    /**
+     * The minimum {@code retryDelay}.
+     *
+     * @since 1.4
+     */
+    public static final Duration MIN_RETRY_DELAY = Duration.ofMillis(1);
+
+    /**
+     * The maximum {@code retryDelay} and {@code retryDelayMax}.
+     *
+     * @since 1.4
+     */
+    public static final Duration LONGEST_RETRY_DELAY = Duration.ofDays(30);
+
+    /**
+     * The maximum {@code shutdownGrace}.
+     *
+     * @since 1.4
+     */
+    public static final Duration MAX_SHUTDOWN_GRACE = Duration.ofHours(1);
+
+    /**
+     * The defaults: concurrency 1, no prefetch, a 30-second lease, at most one hour per element, retry delays from one
+     * second to five minutes, and a grace period of ten seconds.
+     */
     public static final ConsumerSettings DEFAULT =
             new ConsumerSettings(1, 0, Duration.ofSeconds(30), Duration.ofHours(1));
 
@@ -62,6 +91,23 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
                 handlingMax,
                 isWithin(handlingMax, lease, LONGEST_HANDLING_MAX),
                 "at least the lease (" + lease.toMillis() + "ms), at most 365d");
+        check("retry.delay", retryDelay, isWithin(retryDelay, MIN_RETRY_DELAY, LONGEST_RETRY_DELAY), "1ms to 30d");
+        check("retry.delay.max", retryDelayMax, isWithin(retryDelayMax, retryDelay, LONGEST_RETRY_DELAY),
+                "at least retry.delay (" + retryDelay.toMillis() + "ms), at most 30d");
+        check("shutdown.grace", shutdownGrace, isWithin(shutdownGrace, Duration.ZERO, MAX_SHUTDOWN_GRACE), "0s to 1h");
+    }
+
+    /**
+     * Creates settings with the {@linkplain #DEFAULT default} retry delays and grace period.
+     *
+     * @param concurrency the number of elements processed concurrently
+     * @param prefetch the number of additional elements buffered locally
+     * @param lease the time after which the elements of a crashed process are redelivered
+     * @param handlingMax the maximum processing time for one element
+     * @throws ConfigurationException if a value is out of range
+     */
+    public ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax) {
+        this(concurrency, prefetch, lease, handlingMax, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10));
     }
 
     private static boolean isWithin(Duration value, Duration min, Duration max) {
@@ -81,7 +127,7 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
      * @return the new settings
      */
     public ConsumerSettings withConcurrency(int value) {
-        return new ConsumerSettings(value, prefetch, lease, handlingMax);
+        return new ConsumerSettings(value, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace);
     }
 
     /**
@@ -91,7 +137,7 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
      * @return the new settings
      */
     public ConsumerSettings withPrefetch(int value) {
-        return new ConsumerSettings(concurrency, value, lease, handlingMax);
+        return new ConsumerSettings(concurrency, value, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace);
     }
 
     /**
@@ -101,7 +147,7 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
      * @return the new settings
      */
     public ConsumerSettings withLease(Duration value) {
-        return new ConsumerSettings(concurrency, prefetch, value, handlingMax);
+        return new ConsumerSettings(concurrency, prefetch, value, handlingMax, retryDelay, retryDelayMax, shutdownGrace);
     }
 
     /**
@@ -111,6 +157,31 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
      * @return the new settings
      */
     public ConsumerSettings withHandlingMax(Duration value) {
-        return new ConsumerSettings(concurrency, prefetch, lease, value);
+        return new ConsumerSettings(concurrency, prefetch, lease, value, retryDelay, retryDelayMax, shutdownGrace);
+    }
+
+    /**
+     * Returns a copy of these settings with the given delays between attempts.
+     *
+     * @param initial the delay after the first failed attempt
+     * @param max the limit up to which the delay doubles; equal to {@code initial} for a constant delay
+     * @return the new settings
+     * @throws ConfigurationException if a value is out of range
+     * @since 1.4
+     */
+    public ConsumerSettings withRetryDelay(Duration initial, Duration max) {
+        return new ConsumerSettings(concurrency, prefetch, lease, handlingMax, initial, max, shutdownGrace);
+    }
+
+    /**
+     * Returns a copy of these settings with the given grace period.
+     *
+     * @param value the time that running listeners have to finish when the consumer stops
+     * @return the new settings
+     * @throws ConfigurationException if the value is out of range
+     * @since 1.4
+     */
+    public ConsumerSettings withShutdownGrace(Duration value) {
+        return new ConsumerSettings(concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, value);
     }
 }

@@ -15,7 +15,7 @@ public interface QueueConsumer extends AutoCloseable {
      * Starts a consumer.
      *
      * @param queue the queue to consume
-     * @param settings the concurrency, prefetch and lease settings
+     * @param settings the settings of the consumer
      * @param listener the listener, which is called on threads named {@code ngrid-consumer-QUEUE-NUMBER}
      * @param <E> the type of the elements
      * @return the running consumer; close it to stop consuming
@@ -39,10 +39,10 @@ public interface QueueConsumer extends AutoCloseable {
 
     /**
      * Stops this consumer. The listener is not called again, and prefetched elements are released immediately. A call
-     * in progress has ten seconds to finish. After that it is interrupted, and its element returns to the queue when
+     * in progress has {@link ConsumerSettings#shutdownGrace} to finish. After that it is interrupted, and its element returns to the queue when
      * the call returns or the lease expires. Only an expired lease counts as an attempt.
      *
-     * <p>This method returns within about twelve seconds, even if the cluster or the listener does not respond. A
+     * <p>This method returns within about two seconds after that period, even if the cluster or the listener does not respond. A
      * concurrent call waits for the first one. A listener may close its own consumer; its current element is then
      * settled as usual.
      */

@@ -51,13 +51,23 @@ record ListenerSettings(String queue, ConsumerSettings consumer) {
                 "ngrid.prefetch", Value.number(0, ConsumerSettings.MAX_PREFETCH), (long) defaults.prefetch());
         Duration lease = properties.read(
                 "ngrid.lease", duration(ConsumerSettings.MIN_LEASE, Delivery.MAX_LEASE, "1s to 1h"), defaults.lease());
-        Duration defaultHandlingMax = defaults.handlingMax().compareTo(lease) < 0 ? lease : defaults.handlingMax();
         Duration handlingMax = properties.read(
                 "ngrid.handling.max",
                 duration(lease, ConsumerSettings.LONGEST_HANDLING_MAX, "at least ngrid.lease, at most 365d"),
-                defaultHandlingMax);
+                longer(defaults.handlingMax(), lease));
+        Duration retryDelay = properties.read("ngrid.retry.delay",
+                duration(ConsumerSettings.MIN_RETRY_DELAY, ConsumerSettings.LONGEST_RETRY_DELAY, "1ms to 30d"), defaults.retryDelay());
+        Duration retryDelayMax = properties.read("ngrid.retry.delay.max",
+                duration(retryDelay, ConsumerSettings.LONGEST_RETRY_DELAY, "at least ngrid.retry.delay, at most 30d"),
+                longer(defaults.retryDelayMax(), retryDelay));
+        Duration grace = properties.read("ngrid.shutdown.grace",
+                duration(Duration.ZERO, ConsumerSettings.MAX_SHUTDOWN_GRACE, "0s to 1h"), defaults.shutdownGrace());
         properties.refuseOtherKeys();
-        return new ListenerSettings(name, new ConsumerSettings((int) concurrency, (int) prefetch, lease, handlingMax));
+        return new ListenerSettings(name, new ConsumerSettings((int) concurrency, (int) prefetch, lease, handlingMax, retryDelay, retryDelayMax, grace));
+    }
+
+    private static Duration longer(Duration a, Duration b) {
+        return a.compareTo(b) < 0 ? b : a;
     }
 
     private static Value<Duration> duration(Duration min, Duration max, String allowed) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * {@code ngrid.queue}. Unregistering such a service blocks until {@link QueueConsumer#close} returns, so the listener
  * is never called afterwards.
  *
- * <p>Uses a service tracker instead of a Declarative Services reference, because closing can take twelve seconds and
+ * <p>Uses a service tracker instead of a Declarative Services reference, because closing can take a whole grace period and
  * must not block other components.
  */
 @Component(

@@ -48,6 +48,18 @@ class ListenerSettingsTest {
                 .isEqualTo(Duration.ofHours(1));
     }
 
+    @Test
+    void readsRetryDelaysAndGracePeriod() {
+        assertThat(read(Map.of("ngrid.queue", "orders", "ngrid.retry.delay", "50ms", "ngrid.retry.delay.max", "2s", "ngrid.shutdown.grace", "0s")).consumer())
+                .isEqualTo(ConsumerSettings.DEFAULT.withRetryDelay(Duration.ofMillis(50), Duration.ofSeconds(2)).withShutdownGrace(Duration.ZERO));
+    }
+
+    @Test
+    void defaultMaximumRetryDelayIsAtLeastTheFirst() {
+        assertThat(read(Map.of("ngrid.queue", "orders", "ngrid.retry.delay", "1h")).consumer().retryDelayMax())
+                .isEqualTo(Duration.ofHours(1));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ngrid.concurrency, 0, a whole number from 1 to 1000",
@@ -56,6 +68,11 @@ class ListenerSettingsTest {
         "ngrid.lease, 999ms, 1s to 1h",
         "ngrid.lease, 61m, 1s to 1h",
         "ngrid.handling.max, 29s, at least ngrid.lease",
+        "ngrid.retry.delay, 0ms, 1ms to 30d",
+        "ngrid.retry.delay, 31d, 1ms to 30d",
+        "ngrid.retry.delay.max, 999ms, at least ngrid.retry.delay",
+        "ngrid.retry.delay.max, 31d, at most 30d",
+        "ngrid.shutdown.grace, 61m, 0s to 1h",
         "ngrid.concurency, 4, 'the keys ngrid.queue, ngrid.concurrency, ngrid.prefetch, ngrid.lease, ngrid.handling.max'",
         "ngrid.queue, or/ders, name of a queue"
     })

@@ -7,6 +7,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,7 +34,7 @@ public final class Consumption<E> implements QueueConsumer {
      * @param cleanup the additional time for interrupted listeners to return and for releases to complete
      */
     record CloseTimeouts(Duration grace, Duration cleanup) {
-        static final CloseTimeouts DEFAULT = new CloseTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(2));
+        static CloseTimeouts of(ConsumerSettings settings) { return new CloseTimeouts(settings.shutdownGrace(), Duration.ofSeconds(2)); }
     }
 
     private final String queue;
@@ -68,7 +69,7 @@ public final class Consumption<E> implements QueueConsumer {
                 settings,
                 buffer,
                 leases,
-                new Worker<>(buffer, leases, order, settlement, failures, listener),
+                new Worker<>(settings, buffer, leases, order, settlement, failures, listener),
                 new Receiver<>(queue, settings, buffer, leases, order, outageLog, closing));
     }
 
@@ -83,7 +84,7 @@ public final class Consumption<E> implements QueueConsumer {
      */
     public static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
-        return start(queue, settings, listener, CloseTimeouts.DEFAULT);
+        return start(queue, settings, listener, CloseTimeouts.of(settings));
     }
 
     @SuppressWarnings("unchecked") // safe: a Delivery only produces elements
@@ -239,11 +240,14 @@ public final class Consumption<E> implements QueueConsumer {
     private static boolean shutDown(List<Consumption<?>> consumers) {
         consumers.forEach(Consumption::releasePrefetched);
         boolean uninterrupted = true;
+        List<Object> aborted = new ArrayList<>();
+        long now = System.nanoTime();
+        // Earliest first, so that a long grace period does not extend a short one.
+        consumers.sort(Comparator.comparingLong(consumer -> consumer.graceEndNanos - now));
         for (Consumption<?> consumer : consumers) {
             uninterrupted = uninterrupted && join(consumer.otherThreads(), consumer.graceEndNanos);
+            aborted.addAll(consumer.abortCalls());
         }
-        List<Object> aborted = new ArrayList<>();
-        consumers.forEach(consumer -> aborted.addAll(consumer.abortCalls()));
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
             uninterrupted &= consumer.finishClose(

@@ -1,14 +1,14 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.ConsumerSettings;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Retry delays of a consumer. */
 final class RetryDelays {
-    /** The maximum redelivery delay after a listener failure. */
-    static final long MAX_NACK_MILLIS = 300_000;
+    /** Enough to get from the shortest delay to the longest. */
+    private static final int MAX_DOUBLINGS = 32;
 
-    private static final long INITIAL_NACK_MILLIS = 1_000;
     private static final long INITIAL_CALL_MILLIS = 100;
     private static final long MAX_CALL_MILLIS = 5_000;
     private static final long MAX_CONFLICT_MILLIS = 200;
@@ -20,8 +20,8 @@ final class RetryDelays {
      * The redelivery delay after a failed attempt: exponential, with jitter so that elements that failed together do
      * not return together.
      */
-    static Duration afterAttempt(int attempt, RandomGenerator random) {
-        long millis = exponential(INITIAL_NACK_MILLIS, attempt, MAX_NACK_MILLIS);
+    static Duration afterAttempt(ConsumerSettings settings, int attempt, RandomGenerator random) {
+        long millis = exponential(settings.retryDelay().toMillis(), attempt, settings.retryDelayMax().toMillis());
         return Duration.ofMillis((long) (millis * (1 - JITTER + 2 * JITTER * random.nextDouble())));
     }
 
@@ -39,7 +39,7 @@ final class RetryDelays {
     }
 
     private static long exponential(long initial, int attempt, long max) {
-        int doublings = Math.min(Math.max(0, attempt - 1), 20);
-        return Math.min(max, initial << doublings);
+        int doublings = Math.min(Math.max(0, attempt - 1), MAX_DOUBLINGS);
+        return initial > max >> doublings ? max : initial << doublings;
     }
 }

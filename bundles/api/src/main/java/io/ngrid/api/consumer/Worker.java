@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueListener;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The loop of a worker thread: passes one element at a time to the listener and settles it according to the outcome.
  */
 record Worker<E>(
+        ConsumerSettings settings,
         PrefetchBuffer<HeldDelivery<E>> buffer,
         LeaseKeeper<E> leases,
         QueueOrder order,
@@ -85,8 +87,8 @@ record Worker<E>(
         }
     }
 
-    private static Duration pause(HeldDelivery<?> held) {
-        return RetryDelays.afterAttempt(held.delivery().attempt(), ThreadLocalRandom.current());
+    private Duration pause(HeldDelivery<?> held) {
+        return RetryDelays.afterAttempt(settings, held.delivery().attempt(), ThreadLocalRandom.current());
     }
 
     private void retry(HeldDelivery<E> held, TrackingDelivery<E> tracking, Duration pause, String reason) {

@@ -28,7 +28,7 @@ class ConsumptionTest {
     private final List<QueueConsumer> consumers = new ArrayList<>();
 
     private QueueConsumer consume(ConsumerSettings settings, QueueListener<String> listener) {
-        return consume(settings, listener, Consumption.CloseTimeouts.DEFAULT);
+        return consume(settings, listener, Consumption.CloseTimeouts.of(settings));
     }
 
     private QueueConsumer consume(

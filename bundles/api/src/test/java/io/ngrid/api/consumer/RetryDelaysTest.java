@@ -2,9 +2,13 @@ package io.ngrid.api.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.ConsumerSettings;
+import java.time.Duration;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetryDelaysTest {
     @Test
@@ -13,11 +17,11 @@ class RetryDelaysTest {
         Random random = new Random(1);
         for (int attempt = 1; attempt <= nominalSeconds.length; attempt++) {
             for (int i = 0; i < 100; i++) {
-                assertThat(RetryDelays.afterAttempt(attempt, random).toMillis())
+                assertThat(RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, attempt, random).toMillis())
                         .isBetween(nominalSeconds[attempt - 1] * 800, nominalSeconds[attempt - 1] * 1_200);
             }
         }
-        assertThat(RetryDelays.afterAttempt(Integer.MAX_VALUE, random).toMillis())
+        assertThat(RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, Integer.MAX_VALUE, random).toMillis())
                 .isGreaterThanOrEqualTo(240_000);
     }
 
@@ -25,7 +29,7 @@ class RetryDelaysTest {
     @Test
     void twentyAttemptsSpanAlmostAnHour() {
         long seconds = IntStream.range(1, 20)
-                .mapToLong(attempt -> RetryDelays.afterAttempt(attempt, new Random() {
+                .mapToLong(attempt -> RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, attempt, new Random() {
                             private static final long serialVersionUID = 1L;
 
                             @Override
@@ -36,6 +40,17 @@ class RetryDelaysTest {
                         .toSeconds())
                 .sum();
         assertThat(seconds / 60).isEqualTo(58);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PT0.05S, PT1S, 1, PT0.05S", "PT0.05S, PT1S, 5, PT0.8S", "PT0.05S, PT1S, 6, PT1S", "PT7S, PT7S, 9, PT7S",
+        "PT0.001S, P30D, 33, P30D", "P30D, P30D, 2147483647, P30D"
+    })
+    void redeliveryDelayFollowsTheSettings(Duration initial, Duration max, int attempt, Duration nominal) {
+        ConsumerSettings settings = ConsumerSettings.DEFAULT.withRetryDelay(initial, max);
+        assertThat(RetryDelays.afterAttempt(settings, attempt, new Random(attempt)).toMillis())
+                .isBetween(nominal.toMillis() * 8 / 10, nominal.toMillis() * 12 / 10);
     }
 
     @Test

@@ -109,6 +109,30 @@ class WorkersTest {
     }
 
     @Test
+    void eachConsumerGetsItsOwnGracePeriod() throws Exception {
+        FakeQueue impatient = new FakeQueue();
+        CountDownLatch running = new CountDownLatch(2);
+        for (FakeQueue queue : List.of(orders, impatient)) {
+            queue.offer("a");
+            Duration grace = queue == orders ? ConsumerSettings.MAX_SHUTDOWN_GRACE : Duration.ZERO;
+            workers.add(QueueConsumer.start(queue.queue(), ConsumerSettings.DEFAULT.withShutdownGrace(grace), element -> {
+                running.countDown();
+                gate.get();
+            }), "owner");
+        }
+        running.await();
+
+        Thread closing = new Thread(workers::closeAll);
+        closing.start();
+        awaitLog(impatient, "release a");
+        assertThat(closing.isAlive()).isTrue();
+        gate.complete(true);
+        closing.join();
+
+        assertThat(orders.log()).containsExactly("ack a");
+    }
+
+    @Test
     void listenerMayDrainAndCloseAllWorkers() {
         consume(orders, 0, NEVER, element -> {
             workers.drain();
