@@ -23,7 +23,14 @@ import java.time.Duration;
  *     zero to {@link #MAX_SHUTDOWN_GRACE}
  * @since 1.1
  */
-public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax, Duration retryDelay, Duration retryDelayMax, Duration shutdownGrace) {
+public record ConsumerSettings(
+        int concurrency,
+        int prefetch,
+        Duration lease,
+        Duration handlingMax,
+        Duration retryDelay,
+        Duration retryDelayMax,
+        Duration shutdownGrace) {
     /** The maximum {@code concurrency}. */
     public static final int MAX_CONCURRENCY = 1_000;
 
@@ -92,7 +99,10 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
                 isWithin(handlingMax, lease, LONGEST_HANDLING_MAX),
                 "at least the lease (" + lease.toMillis() + "ms), at most 365d");
         check("retry.delay", retryDelay, isWithin(retryDelay, MIN_RETRY_DELAY, LONGEST_RETRY_DELAY), "1ms to 30d");
-        check("retry.delay.max", retryDelayMax, isWithin(retryDelayMax, retryDelay, LONGEST_RETRY_DELAY),
+        check(
+                "retry.delay.max",
+                retryDelayMax,
+                isWithin(retryDelayMax, retryDelay, LONGEST_RETRY_DELAY),
                 "at least retry.delay (" + retryDelay.toMillis() + "ms), at most 30d");
         check("shutdown.grace", shutdownGrace, isWithin(shutdownGrace, Duration.ZERO, MAX_SHUTDOWN_GRACE), "0s to 1h");
     }
@@ -107,7 +117,14 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
      * @throws ConfigurationException if a value is out of range
      */
     public ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax) {
-        this(concurrency, prefetch, lease, handlingMax, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10));
+        this(
+                concurrency,
+                prefetch,
+                lease,
+                handlingMax,
+                Duration.ofSeconds(1),
+                Duration.ofMinutes(5),
+                Duration.ofSeconds(10));
     }
 
     private static boolean isWithin(Duration value, Duration min, Duration max) {
@@ -147,7 +164,8 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
      * @return the new settings
      */
     public ConsumerSettings withLease(Duration value) {
-        return new ConsumerSettings(concurrency, prefetch, value, handlingMax, retryDelay, retryDelayMax, shutdownGrace);
+        return new ConsumerSettings(
+                concurrency, prefetch, value, handlingMax, retryDelay, retryDelayMax, shutdownGrace);
     }
 
     /**

@@ -13,15 +13,22 @@ class ConsumerSettingsTest {
     void constructorWithoutRetryDelaysAndGracePeriodUsesTheDefaults() {
         Duration lease = Duration.ofSeconds(5);
         assertThat(new ConsumerSettings(2, 3, lease, lease))
-                .isEqualTo(new ConsumerSettings(2, 3, lease, lease, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10)));
+                .isEqualTo(new ConsumerSettings(
+                        2, 3, lease, lease, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10)));
     }
 
     @Test
     void copiesKeepTheOtherSettings() {
         Duration minute = Duration.ofMinutes(1);
-        assertThat(ConsumerSettings.DEFAULT.withRetryDelay(Duration.ofMillis(1), Duration.ofDays(30)).withShutdownGrace(Duration.ofHours(1))
-                        .withConcurrency(2).withPrefetch(3).withLease(minute).withHandlingMax(minute))
-                .isEqualTo(new ConsumerSettings(2, 3, minute, minute, Duration.ofMillis(1), Duration.ofDays(30), Duration.ofHours(1)));
+        assertThat(ConsumerSettings.DEFAULT
+                        .withRetryDelay(Duration.ofMillis(1), Duration.ofDays(30))
+                        .withShutdownGrace(Duration.ofHours(1))
+                        .withConcurrency(2)
+                        .withPrefetch(3)
+                        .withLease(minute)
+                        .withHandlingMax(minute))
+                .isEqualTo(new ConsumerSettings(
+                        2, 3, minute, minute, Duration.ofMillis(1), Duration.ofDays(30), Duration.ofHours(1)));
     }
 
     @ParameterizedTest
@@ -34,7 +41,8 @@ class ConsumerSettingsTest {
         "PT1S, PT1S, PT61M, shutdown.grace, 0s to 1h"
     })
     void rejectsValuesOutOfRange(Duration initial, Duration max, Duration grace, String key, String allowed) {
-        assertThatThrownBy(() -> ConsumerSettings.DEFAULT.withRetryDelay(initial, max).withShutdownGrace(grace))
+        assertThatThrownBy(() ->
+                        ConsumerSettings.DEFAULT.withRetryDelay(initial, max).withShutdownGrace(grace))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith(key + " = ")
                 .hasMessageContaining(allowed);

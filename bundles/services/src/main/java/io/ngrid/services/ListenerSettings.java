@@ -55,15 +55,23 @@ record ListenerSettings(String queue, ConsumerSettings consumer) {
                 "ngrid.handling.max",
                 duration(lease, ConsumerSettings.LONGEST_HANDLING_MAX, "at least ngrid.lease, at most 365d"),
                 longer(defaults.handlingMax(), lease));
-        Duration retryDelay = properties.read("ngrid.retry.delay",
-                duration(ConsumerSettings.MIN_RETRY_DELAY, ConsumerSettings.LONGEST_RETRY_DELAY, "1ms to 30d"), defaults.retryDelay());
-        Duration retryDelayMax = properties.read("ngrid.retry.delay.max",
+        Duration retryDelay = properties.read(
+                "ngrid.retry.delay",
+                duration(ConsumerSettings.MIN_RETRY_DELAY, ConsumerSettings.LONGEST_RETRY_DELAY, "1ms to 30d"),
+                defaults.retryDelay());
+        Duration retryDelayMax = properties.read(
+                "ngrid.retry.delay.max",
                 duration(retryDelay, ConsumerSettings.LONGEST_RETRY_DELAY, "at least ngrid.retry.delay, at most 30d"),
                 longer(defaults.retryDelayMax(), retryDelay));
-        Duration grace = properties.read("ngrid.shutdown.grace",
-                duration(Duration.ZERO, ConsumerSettings.MAX_SHUTDOWN_GRACE, "0s to 1h"), defaults.shutdownGrace());
+        Duration grace = properties.read(
+                "ngrid.shutdown.grace",
+                duration(Duration.ZERO, ConsumerSettings.MAX_SHUTDOWN_GRACE, "0s to 1h"),
+                defaults.shutdownGrace());
         properties.refuseOtherKeys();
-        return new ListenerSettings(name, new ConsumerSettings((int) concurrency, (int) prefetch, lease, handlingMax, retryDelay, retryDelayMax, grace));
+        return new ListenerSettings(
+                name,
+                new ConsumerSettings(
+                        (int) concurrency, (int) prefetch, lease, handlingMax, retryDelay, retryDelayMax, grace));
     }
 
     private static Duration longer(Duration a, Duration b) {

@@ -50,13 +50,26 @@ class ListenerSettingsTest {
 
     @Test
     void readsRetryDelaysAndGracePeriod() {
-        assertThat(read(Map.of("ngrid.queue", "orders", "ngrid.retry.delay", "50ms", "ngrid.retry.delay.max", "2s", "ngrid.shutdown.grace", "0s")).consumer())
-                .isEqualTo(ConsumerSettings.DEFAULT.withRetryDelay(Duration.ofMillis(50), Duration.ofSeconds(2)).withShutdownGrace(Duration.ZERO));
+        assertThat(read(Map.of(
+                                "ngrid.queue",
+                                "orders",
+                                "ngrid.retry.delay",
+                                "50ms",
+                                "ngrid.retry.delay.max",
+                                "2s",
+                                "ngrid.shutdown.grace",
+                                "0s"))
+                        .consumer())
+                .isEqualTo(ConsumerSettings.DEFAULT
+                        .withRetryDelay(Duration.ofMillis(50), Duration.ofSeconds(2))
+                        .withShutdownGrace(Duration.ZERO));
     }
 
     @Test
     void defaultMaximumRetryDelayIsAtLeastTheFirst() {
-        assertThat(read(Map.of("ngrid.queue", "orders", "ngrid.retry.delay", "1h")).consumer().retryDelayMax())
+        assertThat(read(Map.of("ngrid.queue", "orders", "ngrid.retry.delay", "1h"))
+                        .consumer()
+                        .retryDelayMax())
                 .isEqualTo(Duration.ofHours(1));
     }
 

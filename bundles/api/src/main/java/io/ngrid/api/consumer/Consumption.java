@@ -34,7 +34,9 @@ public final class Consumption<E> implements QueueConsumer {
      * @param cleanup the additional time for interrupted listeners to return and for releases to complete
      */
     record CloseTimeouts(Duration grace, Duration cleanup) {
-        static CloseTimeouts of(ConsumerSettings settings) { return new CloseTimeouts(settings.shutdownGrace(), Duration.ofSeconds(2)); }
+        static CloseTimeouts of(ConsumerSettings settings) {
+            return new CloseTimeouts(settings.shutdownGrace(), Duration.ofSeconds(2));
+        }
     }
 
     private final String queue;

@@ -21,7 +21,10 @@ final class RetryDelays {
      * not return together.
      */
     static Duration afterAttempt(ConsumerSettings settings, int attempt, RandomGenerator random) {
-        long millis = exponential(settings.retryDelay().toMillis(), attempt, settings.retryDelayMax().toMillis());
+        long millis = exponential(
+                settings.retryDelay().toMillis(),
+                attempt,
+                settings.retryDelayMax().toMillis());
         return Duration.ofMillis((long) (millis * (1 - JITTER + 2 * JITTER * random.nextDouble())));
     }
 

@@ -17,11 +17,13 @@ class RetryDelaysTest {
         Random random = new Random(1);
         for (int attempt = 1; attempt <= nominalSeconds.length; attempt++) {
             for (int i = 0; i < 100; i++) {
-                assertThat(RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, attempt, random).toMillis())
+                assertThat(RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, attempt, random)
+                                .toMillis())
                         .isBetween(nominalSeconds[attempt - 1] * 800, nominalSeconds[attempt - 1] * 1_200);
             }
         }
-        assertThat(RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, Integer.MAX_VALUE, random).toMillis())
+        assertThat(RetryDelays.afterAttempt(ConsumerSettings.DEFAULT, Integer.MAX_VALUE, random)
+                        .toMillis())
                 .isGreaterThanOrEqualTo(240_000);
     }
 
@@ -44,12 +46,17 @@ class RetryDelaysTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PT0.05S, PT1S, 1, PT0.05S", "PT0.05S, PT1S, 5, PT0.8S", "PT0.05S, PT1S, 6, PT1S", "PT7S, PT7S, 9, PT7S",
-        "PT0.001S, P30D, 33, P30D", "P30D, P30D, 2147483647, P30D"
+        "PT0.05S, PT1S, 1, PT0.05S",
+        "PT0.05S, PT1S, 5, PT0.8S",
+        "PT0.05S, PT1S, 6, PT1S",
+        "PT7S, PT7S, 9, PT7S",
+        "PT0.001S, P30D, 33, P30D",
+        "P30D, P30D, 2147483647, P30D"
     })
     void redeliveryDelayFollowsTheSettings(Duration initial, Duration max, int attempt, Duration nominal) {
         ConsumerSettings settings = ConsumerSettings.DEFAULT.withRetryDelay(initial, max);
-        assertThat(RetryDelays.afterAttempt(settings, attempt, new Random(attempt)).toMillis())
+        assertThat(RetryDelays.afterAttempt(settings, attempt, new Random(attempt))
+                        .toMillis())
                 .isBetween(nominal.toMillis() * 8 / 10, nominal.toMillis() * 12 / 10);
     }
 

@@ -115,10 +115,12 @@ class WorkersTest {
         for (FakeQueue queue : List.of(orders, impatient)) {
             queue.offer("a");
             Duration grace = queue == orders ? ConsumerSettings.MAX_SHUTDOWN_GRACE : Duration.ZERO;
-            workers.add(QueueConsumer.start(queue.queue(), ConsumerSettings.DEFAULT.withShutdownGrace(grace), element -> {
-                running.countDown();
-                gate.get();
-            }), "owner");
+            workers.add(
+                    QueueConsumer.start(queue.queue(), ConsumerSettings.DEFAULT.withShutdownGrace(grace), element -> {
+                        running.countDown();
+                        gate.get();
+                    }),
+                    "owner");
         }
         running.await();
 
