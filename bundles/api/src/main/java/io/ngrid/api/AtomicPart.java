@@ -53,4 +53,32 @@ public sealed interface AtomicPart {
      * @param version the expected version, or 0 if the key must be absent
      */
     record Expect(String map, byte[] key, long version) implements AtomicPart {}
+
+    /**
+     * Appends an element with options; see {@link DistributedQueue#offering(Object, OfferOptions)}.
+     *
+     * @param queue the name of the queue
+     * @param element the encoded element
+     * @param options its options
+     * @since 1.4
+     */
+    record OfferWithOptions(String queue, byte[] element, OfferOptions options) implements AtomicPart {}
+
+    /**
+     * Puts a value and sets or keeps its time to live; see {@link DistributedMap#putting(Object, Object, Expiry)}.
+     *
+     * @param put the entry
+     * @param expiry its time to live
+     * @since 1.4
+     */
+    record PutWithExpiry(Put put, Expiry expiry) implements AtomicPart {}
+
+    /**
+     * Makes the operation conditional on a lock still being held.
+     *
+     * @param lock the name of the lock
+     * @param token the holder's fencing token
+     * @since 1.4
+     */
+    record Holding(String lock, long token) implements AtomicPart {}
 }

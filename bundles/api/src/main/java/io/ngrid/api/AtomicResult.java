@@ -22,7 +22,19 @@ public record AtomicResult(Status status, int part) {
          */
         CHANGED,
         /** No part was applied because a queue does not have enough capacity for the offered elements. */
-        FULL
+        FULL,
+        /**
+         * No part was applied because an offer has a deduplication key that its queue remembers. A worker then acknowledges its element.
+         *
+         * @since 1.4
+         */
+        DUPLICATE,
+        /**
+         * No part was applied because a lock is no longer held with the given token.
+         *
+         * @since 1.4
+         */
+        LOCK_LOST
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.ngrid.api;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -176,4 +178,24 @@ public interface Delivery<E> {
      * @return the part, which has no effect until it is submitted
      */
     AtomicPart acking();
+
+    /**
+     * Returns the headers with which the element was offered.
+     *
+     * @return an unmodifiable map
+     * @since 1.4
+     */
+    default Map<String, String> headers() {
+        return Map.of();
+    }
+
+    /**
+     * Returns the ordering key with which the element was offered.
+     *
+     * @return the key, if any
+     * @since 1.4
+     */
+    default Optional<String> orderingKey() {
+        return Optional.empty();
+    }
 }

@@ -15,18 +15,27 @@ import org.jspecify.annotations.Nullable;
  * @param strict whether delivery pauses while an element is in flight or waiting for redelivery; {@code false} if unset
  * @param deadLetters the name of the dead-letter queue; {@code NAME.dlq} if unset
  * @since 1.1
+ * @param dedupWindow how long deduplication keys are remembered, 1 second to 366 days; by default {@link #DEFAULT_DEDUP_WINDOW}
  */
 public record DeliverySettings(
         @Nullable Integer maxDeliveries,
         @Nullable Duration elementTtl,
         @Nullable Long capacityBytes,
         @Nullable Boolean strict,
-        @Nullable String deadLetters) {
+        @Nullable String deadLetters,
+        @Nullable Duration dedupWindow) {
+    /**
+     * The default of {@code dedup.window}.
+     *
+     * @since 1.4
+     */
+    public static final Duration DEFAULT_DEDUP_WINDOW = Duration.ofMinutes(5);
+
     /** The default maximum number of deliveries per element. */
     public static final int DEFAULT_MAX_DELIVERIES = 20;
 
     /** An instance in which every setting is unset. */
-    public static final DeliverySettings UNSET = new DeliverySettings(null, null, null, null, null);
+    public static final DeliverySettings UNSET = new DeliverySettings(null, null, null, null, null, null);
 
     private static final Duration MIN_TTL = Duration.ofSeconds(1);
     private static final Duration MAX_TTL = Duration.ofDays(3_660);
@@ -49,6 +58,28 @@ public record DeliverySettings(
         if (deadLetters != null) {
             Names.check("queue", deadLetters);
         }
+        if (dedupWindow != null
+                && (dedupWindow.compareTo(MIN_TTL) < 0 || dedupWindow.compareTo(Delivery.MAX_DELAY) > 0)) {
+            throw new ConfigurationException("dedup.window = " + dedupWindow + "; allowed: 1 s to 366 days");
+        }
+    }
+
+    /**
+     * Creates settings without a {@code dedupWindow}.
+     *
+     * @param maxDeliveries see the record
+     * @param elementTtl see the record
+     * @param capacityBytes see the record
+     * @param strict see the record
+     * @param deadLetters see the record
+     */
+    public DeliverySettings(
+            @Nullable Integer maxDeliveries,
+            @Nullable Duration elementTtl,
+            @Nullable Long capacityBytes,
+            @Nullable Boolean strict,
+            @Nullable String deadLetters) {
+        this(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, null);
     }
 
     /**
@@ -63,7 +94,8 @@ public record DeliverySettings(
                 elementTtl == null ? others.elementTtl : elementTtl,
                 capacityBytes == null ? others.capacityBytes : capacityBytes,
                 strict == null ? others.strict : strict,
-                deadLetters == null ? others.deadLetters : deadLetters);
+                deadLetters == null ? others.deadLetters : deadLetters,
+                dedupWindow == null ? others.dedupWindow : dedupWindow);
     }
 
     /**
@@ -74,7 +106,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withMaxDeliveries(@Nullable Integer value) {
-        return new DeliverySettings(value, elementTtl, capacityBytes, strict, deadLetters);
+        return new DeliverySettings(value, elementTtl, capacityBytes, strict, deadLetters, dedupWindow);
     }
 
     /**
@@ -84,7 +116,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withElementTtl(@Nullable Duration value) {
-        return new DeliverySettings(maxDeliveries, value, capacityBytes, strict, deadLetters);
+        return new DeliverySettings(maxDeliveries, value, capacityBytes, strict, deadLetters, dedupWindow);
     }
 
     /**
@@ -94,7 +126,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withCapacityBytes(@Nullable Long value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, value, strict, deadLetters);
+        return new DeliverySettings(maxDeliveries, elementTtl, value, strict, deadLetters, dedupWindow);
     }
 
     /**
@@ -105,7 +137,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, value, deadLetters);
+        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow);
     }
 
     /**
@@ -115,6 +147,17 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withDeadLetters(@Nullable String value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, strict, value);
+        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, strict, value, dedupWindow);
+    }
+
+    /**
+     * Returns a copy with another {@code dedupWindow}.
+     *
+     * @param value the window, or null to leave it unset
+     * @return the copy
+     * @since 1.4
+     */
+    public DeliverySettings withDedupWindow(@Nullable Duration value) {
+        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, value);
     }
 }

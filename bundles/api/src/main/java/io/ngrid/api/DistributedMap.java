@@ -3,6 +3,7 @@ package io.ngrid.api;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -216,5 +217,60 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      */
     default MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {
         throw new UnsupportedOperationException("addListener");
+    }
+
+    /**
+     * As {@link #putIfAbsent(Object, Object)}, with a time to live.
+     *
+     * @param key the key
+     * @param value the value
+     * @param expiry the time to live of the entry
+     * @return the existing value, which is unchanged, or null if the value was put
+     * @since 1.4
+     */
+    default @Nullable V putIfAbsent(K key, V value, Expiry expiry) {
+        throw new UnsupportedOperationException("putIfAbsent");
+    }
+
+    /**
+     * As {@link #replaceIfVersion(Object, long, Object)}, setting or keeping the time to live.
+     *
+     * @param key the key
+     * @param value the value
+     * @param version the expected version, or 0 if the key must be absent
+     * @param expiry the time to live of the entry
+     * @return whether the value was put
+     * @since 1.4
+     */
+    default boolean replaceIfVersion(K key, long version, V value, Expiry expiry) {
+        throw new UnsupportedOperationException("replaceIfVersion");
+    }
+
+    /**
+     * As {@link #merge(Object, Object, BiFunction)}, setting or keeping the time to live.
+     *
+     * @param key the key
+     * @param value the value
+     * @param function combines the existing value with the given one; may be called more than once
+     * @param expiry the time to live of the entry
+     * @return the new value, or null if the entry was removed
+     * @since 1.4
+     */
+    default @Nullable V merge(
+            K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function, Expiry expiry) {
+        throw new UnsupportedOperationException("merge");
+    }
+
+    /**
+     * As {@link #putting(Object, Object)}, setting or keeping the time to live.
+     *
+     * @param key the key
+     * @param value the value
+     * @param expiry the time to live of the entry
+     * @return the part
+     * @since 1.4
+     */
+    default AtomicPart putting(K key, V value, Expiry expiry) {
+        throw new UnsupportedOperationException("putting");
     }
 }

@@ -395,4 +395,52 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     default QueueAdmin<E> admin() {
         throw new UnsupportedOperationException("admin");
     }
+
+    /**
+     * Appends an element with a deduplication key, an ordering key, headers or a delay. Does not wait for capacity. With a deduplication key, it is safe to repeat the call after an {@link OutcomeUnknownException}.
+     *
+     * @param element the element
+     * @param options its options
+     * @return whether it was added, and its sequence
+     * @throws OverloadedException if the cluster holds the maximum number of keys
+     * @since 1.4
+     */
+    default OfferResult offer(E element, OfferOptions options) {
+        throw new UnsupportedOperationException("offer");
+    }
+
+    /**
+     * The asynchronous form of {@link #offer(Object, OfferOptions)}. The offers of one thread keep their order.
+     *
+     * @param element the element
+     * @param options its options
+     * @return a future of the result
+     * @since 1.4
+     */
+    default CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
+        throw new UnsupportedOperationException("offerAsync");
+    }
+
+    /**
+     * Returns the part of an atomic operation that appends an element with options. A duplicate prevents the whole operation, with {@link AtomicResult.Status#DUPLICATE}.
+     *
+     * @param element the element
+     * @param options its options
+     * @return the part
+     * @since 1.4
+     */
+    default AtomicPart offering(E element, OfferOptions options) {
+        throw new UnsupportedOperationException("offering");
+    }
+
+    /**
+     * Removes an element that is waiting: ready, delayed, or behind another with its ordering key. Its deduplication key is still remembered.
+     *
+     * @param sequence the sequence from {@link OfferResult}
+     * @return false if the element is in flight, is a dead letter, or does not exist
+     * @since 1.4
+     */
+    default boolean cancel(long sequence) {
+        throw new UnsupportedOperationException("cancel");
+    }
 }

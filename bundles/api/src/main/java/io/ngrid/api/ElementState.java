@@ -8,7 +8,7 @@ package io.ngrid.api;
 public enum ElementState {
     /** Available for delivery. */
     READY,
-    /** Offered with a delay, or waiting for a retry. */
+    /** Offered with a delay, or waiting for a retry or for an earlier element with its ordering key. */
     DELAYED,
     /** Leased to a consumer. */
     IN_FLIGHT,

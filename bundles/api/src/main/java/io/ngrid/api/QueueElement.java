@@ -1,6 +1,7 @@
 package io.ngrid.api;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -34,4 +35,24 @@ public interface QueueElement<E> {
      * @throws CodecException if it cannot be decoded; the queue is not changed
      */
     E element();
+
+    /**
+     * Returns the headers with which the element was offered.
+     *
+     * @return an unmodifiable map
+     * @since 1.4
+     */
+    default Map<String, String> headers() {
+        return Map.of();
+    }
+
+    /**
+     * Returns the ordering key with which the element was offered.
+     *
+     * @return the key, if any
+     * @since 1.4
+     */
+    default Optional<String> orderingKey() {
+        return Optional.empty();
+    }
 }

@@ -55,6 +55,9 @@ enum CallPolicy {
                 poll(Duration) poll(long,TimeUnit) pollBatch(int,Duration)""");
         TIMED_WITH_LEASE.assign(queue, "receive(Duration,Duration) receive(int,Duration,Duration)");
         NO_RETRY.assign(queue, "redrive(long)");
+        RETRY.assign(
+                queue,
+                "offer(Object,OfferOptions) offerAsync(Object,OfferOptions) offering(Object,OfferOptions) cancel(long)");
         VIEW.assign(queue, "admin()");
         RETRY.assign(QueueAdmin.class, """
                 list(ElementState,long,int) get(long) delete(long) retry(long) deliverNow(long) move(long,String)
@@ -76,6 +79,9 @@ enum CallPolicy {
         VIEW.assign(map, "keySet() values() entrySet()");
         NO_WAIT.assign(map, "getLocal(Object)");
         RETRY.assign(map, """
+                putIfAbsent(Object,Object,Expiry) replaceIfVersion(Object,long,Object,Expiry)
+                merge(Object,Object,BiFunction,Expiry) putting(Object,Object,Expiry)""");
+        RETRY.assign(map, """
                 size() sizeAsLong() isEmpty() containsKey(Object) containsValue(Object)
                 get(Object) getAsync(Object) getOrDefault(Object,Object) getVersioned(Object)
                 put(Object,Object) put(Object,Object,Duration) putAsync(Object,Object)
@@ -88,7 +94,7 @@ enum CallPolicy {
         NO_RETRY.assign(map, "putAll(Map) forEach(BiConsumer) replaceAll(BiFunction)");
 
         RETRY.assign(Delivery.class, """
-                element() sequence() attempt() id() acking()
+                element() headers() orderingKey() sequence() attempt() id() acking()
                 ack() ackAsync() ackWith(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
     }

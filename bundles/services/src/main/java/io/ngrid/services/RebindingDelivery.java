@@ -9,6 +9,8 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.consumer.TimedDelivery;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -66,6 +68,16 @@ final class RebindingDelivery<E> implements Delivery<E>, TimedDelivery {
     @Override
     public int attempt() {
         return received.attempt();
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return received.headers();
+    }
+
+    @Override
+    public Optional<String> orderingKey() {
+        return received.orderingKey();
     }
 
     @Override

@@ -18,6 +18,7 @@ package io.ngrid.spi;
  * <tr><td>6</td><td>downtime counts as log time; online restore and import of all state; dead letters for elements that
  * expire during a retry wait; paged redrive</td></tr>
  *   <tr><td>7</td><td>operations on single elements; pausing</td></tr>
+ *   <tr><td>8</td><td>offer options, conditional writes with a TTL, locks</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -57,8 +58,17 @@ public final class FeatureLevel {
      */
     public static final int MANAGEMENT = 7;
 
+    /** Offers can have deduplication keys, ordering keys and headers, and waiting elements can be cancelled. */
+    public static final int OFFER_OPTIONS = 8;
+
+    /** Conditional and atomic map writes can set or keep a time to live. */
+    public static final int MAP_EXPIRY = 8;
+
+    /** Named locks with fencing tokens. */
+    public static final int LOCKS = 8;
+
     /** The highest level that this version supports. */
-    public static final int LATEST = 7;
+    public static final int LATEST = 8;
 
     private FeatureLevel() {}
 

@@ -6,6 +6,8 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.StaleDeliveryException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The delivery passed to a listener. Records whether the listener settles it explicitly. */
@@ -23,9 +25,9 @@ final class TrackingDelivery<E> implements Delivery<E> {
         return settled;
     }
 
-    /** Whether the listener included the delivery in an atomic operation, which may or may not have been applied. */
+    /** Whether the listener included the delivery in an atomic operation, which may or may not have been applied. False if it was a duplicate, since its output exists and a retry would fail again. Listener's thread only. */
     boolean isInAtomicOperation() {
-        return inAtomicOperation;
+        return inAtomicOperation && !DuplicateSteps.includes(delivery.id());
     }
 
     private void settle(Runnable call) {
@@ -51,6 +53,16 @@ final class TrackingDelivery<E> implements Delivery<E> {
     @Override
     public int attempt() {
         return delivery.attempt();
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return delivery.headers();
+    }
+
+    @Override
+    public Optional<String> orderingKey() {
+        return delivery.orderingKey();
     }
 
     @Override

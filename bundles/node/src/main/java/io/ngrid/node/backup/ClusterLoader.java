@@ -6,11 +6,14 @@ import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
@@ -50,6 +53,8 @@ final class ClusterLoader implements ContentSink {
     private final Set<String> sections = new HashSet<>();
     private final LinkedHashMap<String, Long> loaded = new LinkedHashMap<>();
     private final List<SavedElement> elements = new ArrayList<>();
+    private final List<SavedKey> dedupKeys = new ArrayList<>();
+    private long lastToken;
     private final List<SavedEntry> entries = new ArrayList<>();
     private final List<SavedProducer> producers = new ArrayList<>();
     private final Set<ByteBuffer> keys = new HashSet<>();
@@ -132,6 +137,12 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void element(SavedElement element) {
+        if (before.level() < FeatureLevel.OFFER_OPTIONS
+                && !Envelope.of(element.body()).equals(Envelope.NONE)) {
+            throw new IllegalArgumentException(
+                    section + " has elements with ordering keys or headers, which need feature level "
+                            + FeatureLevel.OFFER_OPTIONS + ": upgrade all nodes and run ngrid:upgrade");
+        }
         reserve(element.body().length);
         if (onlyDeadLetters && element.deadLetter() == null) {
             elements.add(new SavedElement(element.body(), 0, 0, false, RestoreAction.DEFAULT_TTL, null, NO_REASON));
@@ -158,6 +169,19 @@ final class ClusterLoader implements ContentSink {
                     section + " has element.ttl = " + ttl + ", so an element that is delayed by "
                             + Duration.ofNanos(element.delayNanos()) + " would expire first: raise the TTL");
         }
+    }
+
+    @Override
+    public void key(SavedKey key) {
+        dedupKeys.add(key);
+        if (dedupKeys.size() == RestoreAction.MAX_ITEMS) {
+            flush();
+        }
+    }
+
+    @Override
+    public void lastToken(long token) {
+        lastToken = Math.max(lastToken, token);
     }
 
     @Override
@@ -188,6 +212,9 @@ final class ClusterLoader implements ContentSink {
     @Override
     public void end() {
         begin("producers", producers.size());
+        if (lastToken > 0) {
+            execute(new LockAction.RaiseTokens(lastToken));
+        }
         for (int first = 0; first < producers.size(); first += RestoreAction.MAX_ITEMS) {
             List<SavedProducer> batch =
                     producers.subList(first, Math.min(producers.size(), first + RestoreAction.MAX_ITEMS));
@@ -264,6 +291,12 @@ final class ClusterLoader implements ContentSink {
                             : put);
             count(section, entries.size());
         }
+        if (!dedupKeys
+                .isEmpty()) { // after their elements, so that an interrupted restore suppresses no element that it
+            // lacks
+            execute(new RestoreAction.AddKeys(name, List.copyOf(dedupKeys)));
+        }
+        dedupKeys.clear();
         elements.clear();
         entries.clear();
         bytes = 0;

@@ -4,19 +4,21 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The main class of {@code bin/ngrid-restore}. The last line of output begins with {@code restore: OK} or
  * {@code restore: FAILED}. The exit code is 0 only for {@code OK}.
  */
 public final class RestoreCommand {
-    private static final String USAGE = "usage: ngrid-restore [--node ID] BACKUP [DATA_DIRECTORY]";
+    private static final String USAGE = "usage: ngrid-restore [--node ID] [--token-floor N] BACKUP [DATA_DIRECTORY]";
 
     private RestoreCommand() {}
 
@@ -30,7 +32,7 @@ public final class RestoreCommand {
 
     static boolean run(String[] arguments, PrintStream out) {
         try {
-            Arguments parsed = Arguments.of(arguments, Set.of("--node"), Set.of());
+            Arguments parsed = Arguments.of(arguments, Set.of("--node", "--token-floor"), Set.of());
             String id =
                     parsed.option("--node") == null ? System.getProperty("ngrid.node", "") : parsed.option("--node");
             String from = parsed.positional(0, null);
@@ -50,6 +52,7 @@ public final class RestoreCommand {
             try (SavedGrid grid = SavedGrid.open(
                     storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
                 grid.requireIntact();
+                raiseTokens(grid, parsed.option("--token-floor"));
                 out.println("restoring " + Printable.of(grid.origin()));
                 grid.uncommittedWarnings().forEach(line -> out.println(Printable.of(line)));
                 cluster = ClusterBootstrap.create(storage, grid, node, directory, new SecureRandom());
@@ -61,5 +64,20 @@ public final class RestoreCommand {
             out.println("restore: FAILED " + Printable.message(e.getMessage()));
             return false;
         }
+    }
+
+    private static void raiseTokens(SavedGrid grid, @Nullable String floor) {
+        if (floor == null) {
+            return;
+        }
+        if (!floor.matches("[0-9]{1,18}")) {
+            throw new IllegalArgumentException(
+                    "--token-floor " + Printable.value(floor) + " is not allowed: a whole number of up to 18 digits");
+        }
+        if (grid.state().level() < FeatureLevel.LOCKS) {
+            throw new IllegalArgumentException("--token-floor needs a backup of feature level " + FeatureLevel.LOCKS
+                    + ": restore without it, and run ngrid:lock-floor after ngrid:upgrade");
+        }
+        grid.raiseTokens(Long.parseLong(floor));
     }
 }

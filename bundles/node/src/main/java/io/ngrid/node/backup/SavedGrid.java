@@ -289,6 +289,9 @@ public final class SavedGrid implements AutoCloseable {
             SavedItems.forEachEntry(state, map, to::entry);
         }
         producers.forEach(to::producer);
+        if (state.locks().lastToken() > 0 && selection.equals(Selection.ALL)) {
+            to.lastToken(state.locks().lastToken());
+        }
         to.end();
     }
 
@@ -317,6 +320,9 @@ public final class SavedGrid implements AutoCloseable {
                     renamed ? null : queue.deadLetters(),
                     queue.deliveries().paused()));
             bodies(queue.created(), withState);
+            SavedItems.forEachKey(
+                    state, queue,
+                    to::key); // not reached after a corruption, so that lost elements can be offered again
         } else if (origin != null && !renamed) {
             to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.totalSize(), name, false));
             bodies(queue, withState);
@@ -347,5 +353,10 @@ public final class SavedGrid implements AutoCloseable {
     @Override
     public void close() {
         files.close();
+    }
+
+    /** Makes the restored cluster issue only fencing tokens above a floor. */
+    void raiseTokens(long floor) {
+        state = state.withTokenFloor(floor);
     }
 }

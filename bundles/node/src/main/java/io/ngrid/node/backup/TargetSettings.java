@@ -55,6 +55,7 @@ final class TargetSettings {
                 SettingsCodec.policyName(saved.fullPolicy()));
         compare(subject, "max.deliveries", maxDeliveries(result), maxDeliveries(wanted));
         compare(subject, "element.ttl", result.elementTtl(), wanted.elementTtl());
+        compare(subject, "dedup.window", result.dedupWindow(), wanted.dedupWindow());
         compare(subject, "capacity.bytes", result.capacityBytes(), wanted.capacityBytes());
         compare(subject, "strict order", Objects.equals(result.strict(), true), Objects.equals(wanted.strict(), true));
         if (wanted.deadLetters() != null) {

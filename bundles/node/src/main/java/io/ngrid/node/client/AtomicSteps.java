@@ -5,15 +5,20 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
+import io.ngrid.api.consumer.DuplicateSteps;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Combines several parts into one atomic action, and maps its result back to the parts [Q19]. */
@@ -38,14 +43,29 @@ public final class AtomicSteps {
         }
         SplitParts split = new SplitParts(parts);
         Payloads.checkStep(split.action());
+        split.rejectRepeatedKeys();
         // if the level is unknown, the write itself reports why there is no cluster
         if (client.level() != GridClient.UNKNOWN) {
             Failures.requireLevel(client, client.level(), "atomic steps");
+            Failures.requireLevel(
+                    client,
+                    client.level(),
+                    split.action().level(),
+                    "offer options, expiries and locks in atomic steps");
         }
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
-        return split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
+        AtomicResult result =
+                split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
+        DuplicateSteps.record(
+                result.status() != AtomicResult.Status.DUPLICATE
+                        ? List.of()
+                        : parts.stream()
+                                .filter(AtomicPart.Ack.class::isInstance)
+                                .map(part -> ((AtomicPart.Ack) part).delivery())
+                                .toList());
+        return result;
     }
 
     /** The parts, split into conditions and steps, with the original position of each. */
@@ -72,16 +92,35 @@ public final class AtomicSteps {
                 DeliveryId id = ack.delivery();
                 return new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
             } else if (part instanceof AtomicPart.Offer offer) {
-                List<byte[]> bodies = List.of(offer.element());
+                List<byte[]> bodies = List.of(Envelope.plain(offer.element()));
                 return offer.delay().isZero()
                         ? new QueueAction.Offer(offer.queue(), bodies)
                         : new QueueAction.OfferDelayed(offer.queue(), bodies, DurationLimits.delay(offer.delay()));
             } else if (part instanceof AtomicPart.Put put) {
                 return new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
+            } else if (part instanceof AtomicPart.OfferWithOptions offer) {
+                return OptionActions.offer(offer.queue(), offer.element(), offer.options());
+            } else if (part instanceof AtomicPart.PutWithExpiry expiring) {
+                return OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
+            } else if (part instanceof AtomicPart.Holding holding) {
+                return new LockAction.Check(holding.lock(), holding.token());
             } else if (part instanceof AtomicPart.Remove remove) {
                 return new MapAction.Remove(remove.map(), remove.key(), null);
             }
             throw new IllegalStateException("unknown part: " + part);
+        }
+
+        /** Such a step would always be a duplicate, and a worker would acknowledge its element without any output. */
+        void rejectRepeatedKeys() {
+            Set<List<Object>> keys = new HashSet<>();
+            for (Action step : steps) {
+                if (step instanceof QueueAction.OfferWith offer
+                        && offer.dedupKey() != null
+                        && !keys.add(List.of(offer.queue(), offer.dedupKey()))) {
+                    throw new IllegalArgumentException(
+                            "two parts of a step offer to queue " + offer.queue() + " with the same deduplication key");
+                }
+            }
         }
 
         CompositeAction.Atomically action() {
@@ -93,6 +132,8 @@ public final class AtomicSteps {
                 case DONE -> AtomicResult.DONE;
                 case CHANGED -> new AtomicResult(AtomicResult.Status.CHANGED, conditionParts.get(step.position()));
                 case FULL -> new AtomicResult(AtomicResult.Status.FULL, stepParts.get(step.position()));
+                case DUPLICATE -> new AtomicResult(AtomicResult.Status.DUPLICATE, stepParts.get(step.position()));
+                case LOCK_LOST -> new AtomicResult(AtomicResult.Status.LOCK_LOST, stepParts.get(step.position()));
                 case STALE ->
                     throw Failures.staleDelivery(((DeliveryAction.Ack) steps.get(step.position())).delivery());
             };

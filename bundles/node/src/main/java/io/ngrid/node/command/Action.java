@@ -12,7 +12,14 @@ import org.jspecify.annotations.Nullable;
  * that limits depend on deliberately have no default.
  */
 public sealed interface Action
-        permits CatalogAction, QueueAction, DeliveryAction, ElementAction, MapAction, CompositeAction, RestoreAction {
+        permits CatalogAction,
+                QueueAction,
+                DeliveryAction,
+                ElementAction,
+                LockAction,
+                MapAction,
+                CompositeAction,
+                RestoreAction {
     /** The feature level that introduced {@link QueueAction.Move} and the actions that delete or redefine queues and maps. */
     int SECOND_LEVEL = 1;
 
@@ -28,6 +35,8 @@ public sealed interface Action
         DeliveryAction.Handler deliveries();
 
         ElementAction.Handler elements();
+
+        LockAction.Handler locks();
 
         MapAction.Handler maps();
 

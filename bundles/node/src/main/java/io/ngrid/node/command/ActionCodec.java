@@ -50,7 +50,16 @@ public final class ActionCodec {
         RETRY_ELEMENT(50, FeatureLevel.ELEMENTS, ALONE),
         DELIVER_ELEMENT(51, FeatureLevel.ELEMENTS, ALONE),
         MOVE_ELEMENT(52, FeatureLevel.ELEMENTS, ALONE),
-        PAUSE(53, FeatureLevel.ELEMENTS, ALONE);
+        PAUSE(53, FeatureLevel.ELEMENTS, ALONE),
+        OFFER_WITH(56, FeatureLevel.OFFER_OPTIONS, BATCHABLE),
+        CANCEL_ELEMENT(57, FeatureLevel.OFFER_OPTIONS, ALONE),
+        RESTORE_KEYS(58, FeatureLevel.OFFER_OPTIONS, ALONE),
+        PUT_WITH_EXPIRY(59, FeatureLevel.MAP_EXPIRY, ALONE),
+        ACQUIRE_LOCK(60, FeatureLevel.LOCKS, ALONE),
+        RENEW_LOCK(61, FeatureLevel.LOCKS, ALONE),
+        RELEASE_LOCK(62, FeatureLevel.LOCKS, ALONE),
+        CHECK_LOCK(63, FeatureLevel.LOCKS, ALONE),
+        RAISE_TOKENS(64, FeatureLevel.LOCKS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -139,6 +148,18 @@ public final class ActionCodec {
             case MOVE_ELEMENT -> new ElementAction.Move(in.string(), in.varint(), in.varint(), in.string(), in.bytes());
             case PAUSE -> new ElementAction.Pause(in.string(), in.bool());
             case PUT_WITH_TTL -> putWithTtl(in);
+            case PUT_WITH_EXPIRY ->
+                new MapAction.PutWithExpiry((MapAction.Put) read(Opcode.PUT, in), in.varint(), in.bool());
+            case OFFER_WITH ->
+                new QueueAction.OfferWith(in.string(), in.bytes(), in.bool() ? in.uuid() : null, in.varint());
+            case CANCEL_ELEMENT -> new ElementAction.Cancel(in.string(), in.varint());
+            case RESTORE_KEYS ->
+                new RestoreAction.AddKeys(in.string(), items(in, key -> new SavedKey(key.uuid(), key.varint())));
+            case ACQUIRE_LOCK -> new LockAction.Acquire(in.string(), in.uuid(), in.string(), in.varint());
+            case RENEW_LOCK -> new LockAction.Renew(in.string(), in.varint(), in.varint());
+            case RELEASE_LOCK -> new LockAction.Release(in.string(), in.varint());
+            case CHECK_LOCK -> new LockAction.Check(in.string(), in.varint());
+            case RAISE_TOKENS -> new LockAction.RaiseTokens(in.varint());
             case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));
             case ATOMICALLY ->
                 new CompositeAction.Atomically(
@@ -193,7 +214,7 @@ public final class ActionCodec {
         boolean allowed = switch (opcode) {
             case OFFER, OFFER_DELAYED -> true;
             case ATOMICALLY -> inIdempotent;
-            case ACK, PUT, REMOVE -> !inIdempotent;
+            case ACK, PUT, REMOVE, OFFER_WITH, PUT_WITH_EXPIRY, CHECK_LOCK -> !inIdempotent;
             default -> false;
         };
         if (!allowed) {

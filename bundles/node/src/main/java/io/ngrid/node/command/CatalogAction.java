@@ -3,6 +3,8 @@ package io.ngrid.node.command;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.spi.FeatureLevel;
+import java.util.concurrent.Executor;
 
 /** Actions that create, change and delete queues and maps. */
 public sealed interface CatalogAction extends Action {
@@ -11,6 +13,11 @@ public sealed interface CatalogAction extends Action {
      * {@link Result.Failed} if it exists with conflicting settings.
      */
     record CreateQueue(QueueSettings settings) implements CatalogAction {
+        @Override
+        public int level() {
+            return settings.deliveries().dedupWindow() == null ? opcode().level : FeatureLevel.OFFER_OPTIONS;
+        }
+
         @Override
         public long bytes() {
             return 0;
@@ -75,6 +82,11 @@ public sealed interface CatalogAction extends Action {
      * @param exists true to change an existing queue, false to create one
      */
     record DefineQueue(QueueSettings settings, boolean exists) implements CatalogAction {
+        @Override
+        public int level() {
+            return settings.deliveries().dedupWindow() == null ? opcode().level : FeatureLevel.OFFER_OPTIONS;
+        }
+
         @Override
         public long bytes() {
             return 0;

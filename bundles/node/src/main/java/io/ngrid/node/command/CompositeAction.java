@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** Actions that contain other actions. Their level and footprint include those of their parts. */
 public sealed interface CompositeAction extends Action {
@@ -54,7 +55,7 @@ public sealed interface CompositeAction extends Action {
      * Executes all steps or none [Q19]. Returns {@link Result.Step}.
      *
      * @param conditions preconditions that must all hold
-     * @param steps any of {@link DeliveryAction.Ack}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
+     * @param steps any of {@link DeliveryAction.Ack}, {@link LockAction.Check}, {@link QueueAction.OfferWith}, {@link MapAction.PutWithExpiry}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
      *     unconditional {@link MapAction.Put} and {@link MapAction.Remove}
      */
     record Atomically(List<Condition> conditions, List<Action> steps) implements CompositeAction {

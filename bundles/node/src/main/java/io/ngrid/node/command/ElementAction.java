@@ -159,8 +159,39 @@ public sealed interface ElementAction extends Action {
         }
     }
 
+    /** Deletes an element that is neither in flight nor a dead letter. Returns {@link Result.Flag}. */
+    record Cancel(String queue, long sequence) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.CANCEL_ELEMENT;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(sequence);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.elements().execute(this);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
+        Result execute(Cancel action);
+
         Result execute(Delete action);
 
         Result execute(Retry action);

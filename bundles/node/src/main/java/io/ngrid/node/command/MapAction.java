@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Actions that change the entries of a map. */
@@ -184,8 +185,45 @@ public sealed interface MapAction extends Action {
         VERSION
     }
 
+    /**
+     * Puts a value and sets or keeps its expiry [Q28]. Unlike {@link PutWithTtl}, it can be part of an atomic step. Returns {@link Result.Previous}.
+     *
+     * @param ttlNanos 0 for the map's default
+     * @param keep whether an existing entry keeps its deadline
+     */
+    record PutWithExpiry(MapAction.Put put, long ttlNanos, boolean keep) implements MapAction {
+        @Override
+        public long bytes() {
+            return put.bytes();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.PUT_WITH_EXPIRY;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return put.footprint(state);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            put.encodeFields(out);
+            out.varint(ttlNanos);
+            out.bool(keep);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
+        Result execute(PutWithExpiry action);
+
         Result execute(Put action);
 
         Result execute(PutWithTtl action);

@@ -2,6 +2,8 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Actions that add elements to a queue, or remove them without a lease. */
@@ -171,8 +173,52 @@ public sealed interface QueueAction extends Action {
         }
     }
 
+    /**
+     * Appends one element with options. Returns {@link Result.Offered}.
+     *
+     * @param body the payload, in an {@link Envelope} if it has an ordering key or headers
+     * @param dedupKey the digest of its deduplication key, if any [Q26]
+     * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
+     */
+    record OfferWith(String queue, byte[] body, @Nullable UUID dedupKey, long delayNanos) implements QueueAction {
+        @Override
+        public long bytes() {
+            return body.length;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.OFFER_WITH;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.DISK.holding(delayNanos > 0 ? 1 : 0);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.bytes(body);
+            out.bool(dedupKey != null);
+            if (dedupKey != null) {
+                out.uuid(dedupKey);
+            }
+            out.varint(delayNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
+        Result execute(OfferWith action);
+
+        Result execute(RestoreAction.AddKeys action);
+
         Result execute(Offer action);
 
         Result execute(OfferDelayed action);

@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** Actions that load saved state into a running cluster [Q22]. */
 public sealed interface RestoreAction extends Action {
@@ -129,6 +130,39 @@ public sealed interface RestoreAction extends Action {
     static void checkRange(String name, long value, long min, long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + " = " + value + "; allowed: " + min + " to " + max);
+        }
+    }
+
+    /** Remembers deduplication keys, oldest first. Returns {@link Result.Done}. */
+    record AddKeys(String queue, List<SavedKey> keys) implements RestoreAction {
+        @Override
+        public long bytes() {
+            return 24L * keys.size();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RESTORE_KEYS;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.DISK;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(keys.size());
+            for (SavedKey key : keys) {
+                out.uuid(key.digest());
+                out.varint(key.ageNanos());
+            }
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
     }
 }

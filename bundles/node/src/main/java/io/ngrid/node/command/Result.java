@@ -78,6 +78,22 @@ public sealed interface Result {
     record Count(long value) implements Result {}
 
     /**
+     * The result of {@link QueueAction.OfferWith}.
+     *
+     * @param verdict {@link Verdict#DONE}, {@link Verdict#DUPLICATE} or {@link Verdict#FULL}
+     * @param sequence the sequence of the element, or of the one that it duplicates; otherwise 0
+     */
+    record Offered(Verdict verdict, long sequence) implements Result {}
+
+    /**
+     * The result of {@link LockAction.Acquire}.
+     *
+     * @param token the fencing token; 0 if another holder has the lock
+     * @param remainingNanos the time until the current lease expires, unless it is renewed
+     */
+    record Locked(long token, long remainingNanos) implements Result {}
+
+    /**
      * A page of a redrive.
      *
      * @param count number of dead letters moved
@@ -106,7 +122,11 @@ public sealed interface Result {
         /** A queue has no room. */
         FULL(3),
         /** A lease is no longer valid. */
-        STALE(4);
+        STALE(4),
+        /** An offer has a remembered deduplication key. */
+        DUPLICATE(5),
+        /** A lock is not held with the given token. */
+        LOCK_LOST(6);
 
         private final int code;
 

@@ -12,6 +12,8 @@ public final class ResultCodec {
     private static final int COUNT = 8;
     private static final int STEP = 9;
     private static final int REDRIVEN = 10;
+    private static final int OFFERED = 11;
+    private static final int LOCKED = 12;
 
     private ResultCodec() {}
 
@@ -53,6 +55,14 @@ public final class ResultCodec {
             out.u8(STEP);
             out.u8(step.verdict().code());
             out.varint(step.position());
+        } else if (result instanceof Result.Offered offered) {
+            out.u8(OFFERED);
+            out.u8(offered.verdict().code());
+            out.varint(offered.sequence());
+        } else if (result instanceof Result.Locked locked) {
+            out.u8(LOCKED);
+            out.varint(locked.token());
+            out.varint(locked.remainingNanos());
         } else if (result instanceof Result.Done) {
             out.u8(DONE);
         } else {
@@ -76,8 +86,9 @@ public final class ResultCodec {
             case RECEIVED -> received(in);
             case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());
             case COUNT -> new Result.Count(in.varint());
-            case STEP ->
-                new Result.Step(in.constant("verdict", Result.Verdict.values(), Result.Verdict::code), in.integer());
+            case STEP -> new Result.Step(verdict(in), in.integer());
+            case OFFERED -> new Result.Offered(verdict(in), in.varint());
+            case LOCKED -> new Result.Locked(in.varint(), in.varint());
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };
@@ -94,5 +105,9 @@ public final class ResultCodec {
 
     static Result.Reason reason(ByteReader in) {
         return in.constant("reason", Result.Reason.values(), Result.Reason::code);
+    }
+
+    private static Result.Verdict verdict(ByteReader in) {
+        return in.constant("verdict", Result.Verdict.values(), Result.Verdict::code);
     }
 }

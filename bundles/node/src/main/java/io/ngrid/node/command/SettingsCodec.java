@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Binary encoding of settings and members. */
 public final class SettingsCodec {
+    private static final int HAS_DEAD_LETTERS = 1;
+    private static final int HAS_DEDUP_WINDOW = 2;
+
     private SettingsCodec() {}
 
     /** Whether the settings need the extended format, which older releases cannot read [U1]. */
@@ -62,7 +65,16 @@ public final class SettingsCodec {
         optional(out, nanos(deliveries.elementTtl()));
         optional(out, deliveries.capacityBytes());
         optional(out, deliveries.strict() == null ? null : deliveries.strict() ? 1L : 0L);
-        out.optionalString(deliveries.deadLetters());
+        // Below level 8 this byte is the flag of an optional string.
+        String letters = deliveries.deadLetters();
+        Duration window = deliveries.dedupWindow();
+        out.u8((letters == null ? 0 : HAS_DEAD_LETTERS) | (window == null ? 0 : HAS_DEDUP_WINDOW));
+        if (letters != null) {
+            out.string(letters);
+        }
+        if (window != null) {
+            out.varint(window.toNanos());
+        }
     }
 
     public static QueueSettings readExtendedQueue(ByteReader in) {
@@ -71,13 +83,19 @@ public final class SettingsCodec {
         Long ttl = optional(in);
         Long bytes = optional(in);
         Long strict = optional(in);
-        String letters = in.optionalString();
+        int flags = in.u8();
+        if (flags > (HAS_DEAD_LETTERS | HAS_DEDUP_WINDOW)) {
+            throw new IllegalArgumentException("unknown flags " + flags + " in the settings of a queue");
+        }
+        String letters = (flags & HAS_DEAD_LETTERS) == 0 ? null : in.string();
+        Duration window = (flags & HAS_DEDUP_WINDOW) == 0 ? null : Duration.ofNanos(in.varint());
         return validated(() -> settings.with(new DeliverySettings(
                 maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries),
                 ttl == null ? null : Duration.ofNanos(ttl),
                 bytes,
                 strict == null ? null : (Boolean) (strict != 0),
-                letters)));
+                letters,
+                window)));
     }
 
     private static @Nullable Long number(@Nullable Integer value) {

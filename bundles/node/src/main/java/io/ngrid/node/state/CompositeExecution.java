@@ -4,6 +4,7 @@ import io.ngrid.node.collect.ByteKey;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
@@ -14,8 +15,8 @@ import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.session.Producers;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Executes atomic steps [Q19] and the actions of idempotent producers [Q18]. */
@@ -50,32 +51,52 @@ final class CompositeExecution implements CompositeAction.Handler {
                 return new Result.Step(Verdict.CHANGED, i);
             }
         }
+        List<Action> steps = action.steps();
         Execution.Savepoint before = execution.savepoint();
-        List<Integer> order = new ArrayList<>();
-        for (boolean acks : new boolean[] {true, false}) {
-            for (int i = 0; i < action.steps().size(); i++) {
-                if (action.steps().get(i) instanceof DeliveryAction.Ack == acks) {
-                    order.add(i);
-                }
-            }
-        }
-        for (int position : order) {
-            Result failure = failure(action.steps().get(position), position);
-            if (failure != null) {
-                execution.rollBack(before);
-                return failure;
-            }
+        Result failure = firstFailure(steps, step -> step instanceof LockAction.Check);
+        failure = failure != null ? failure : firstFailure(steps, step -> step instanceof DeliveryAction.Ack);
+        // A duplicate takes precedence over a full queue, even in an earlier part [Q26].
+        failure = failure != null
+                ? failure
+                : firstFailure(
+                        steps, step -> step instanceof QueueAction.OfferWith offer && execution.isDuplicate(offer));
+        failure = failure != null
+                ? failure
+                : firstFailure(
+                        steps, step -> !(step instanceof LockAction.Check || step instanceof DeliveryAction.Ack));
+        if (failure != null) {
+            execution.rollBack(before);
+            return failure;
         }
         return new Result.Step(Verdict.DONE, 0);
     }
 
+    /** Executes the selected steps in order, up to the first that fails. */
+    private @Nullable Result firstFailure(List<Action> steps, Predicate<Action> selected) {
+        for (int i = 0; i < steps.size(); i++) {
+            Result failure = selected.test(steps.get(i)) ? failure(steps.get(i), i) : null;
+            if (failure != null) {
+                return failure;
+            }
+        }
+        return null;
+    }
+
     private @Nullable Result failure(Action step, int position) {
-        boolean isConditional = step instanceof MapAction.Put put && put.condition() != MapAction.Condition.ALWAYS
-                || step instanceof MapAction.Remove remove && remove.version() != null;
+        boolean isConditional =
+                (step instanceof MapAction.PutWithExpiry expiring ? expiring.put() : step) instanceof MapAction.Put put
+                                && put.condition() != MapAction.Condition.ALWAYS
+                        || step instanceof MapAction.Remove remove && remove.version() != null;
         if (isConditional) {
             return Execution.invalid("a conditional action inside an atomic step");
         }
         Result result = step.execute(execution);
+        if (result instanceof Result.Offered offered && offered.verdict() != Verdict.DONE) {
+            return new Result.Step(offered.verdict(), position);
+        }
+        if (step instanceof LockAction.Check && result.isNoOp()) {
+            return new Result.Step(Verdict.LOCK_LOST, position);
+        }
         if (result instanceof Result.Flag flag && !flag.value()) {
             return new Result.Step(step instanceof DeliveryAction.Ack ? Verdict.STALE : Verdict.FULL, position);
         }

@@ -271,7 +271,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         QueueState letters = execution.deadLetters(queue);
         for (int i = 0; i < count; i++) {
             int size = action.bodies().get(i).length;
-            DeliveryRecord none = DeliveryRecord.redriven();
+            DeliveryRecord none = DeliveryRecord.redriven(null)
+                    .withOrderingKey(execution.orderingKey(action.bodies().get(i)));
             letters = letters.ready(first + i, none.dead(DeliveryAction.truncateReason(action.reason()), now, size));
         }
         execution.put(new BodyChange.PutAll(queue.created(), first, PackedBodies.of(action.bodies())));
@@ -320,7 +321,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                     break;
                 }
                 rest = rest.withoutReady(next, 1);
-                after = after.ready(next, DeliveryRecord.redriven()).withSize(next, size);
+                after = after.insert(next, DeliveryRecord.redriven(record)).withSize(next, size);
                 count++;
             }
             next = rest.readyFrom(next + 1);
@@ -335,6 +336,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     /** Processes a queue's earliest deadline, and returns the number of elements affected, up to the limit. */
     int processDue(QueueState queue, int limit) {
         Node<DeliveryRecord> due = queue.deliveries().firstDue(now);
+        if (due == null && queue.dedupDeadline() <= now) {
+            return KeyedOffers.expire(execution, queue, limit);
+        }
         return due == null ? expire(queue, limit) : end(queue, due.key, due.value);
     }
 

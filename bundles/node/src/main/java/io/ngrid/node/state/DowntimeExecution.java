@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryState;
 import io.ngrid.node.state.queue.QueueState;
@@ -11,7 +12,7 @@ import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 
-/** Exempts leases and producer IDs from bridged downtime, during which no caller could acknowledge or retry [T5]. */
+/** Exempts leases, locks, deduplication keys and producer IDs from bridged downtime, during which no caller could acknowledge or retry [T5]. */
 final class DowntimeExecution {
     private DowntimeExecution() {}
 
@@ -21,10 +22,16 @@ final class DowntimeExecution {
             return;
         }
         for (QueueState queue : before.queues().values()) {
-            if (queue.deliveries().held().inFlight() > 0) {
-                execution.store(queue, queue.with(extendLeases(queue.deliveries(), before, bridged)));
+            DeliveryState deliveries = extendLeases(queue.deliveries(), before, bridged);
+            if (deliveries.dedup().size() > 0) {
+                deliveries = deliveries.with(deliveries.dedup().shifted(bridged));
             }
+            execution.store(queue, queue.with(deliveries));
         }
+        Locks locks = before.locks();
+        execution.store(new Locks(
+                locks.byName().mapValues(lock -> before.isHeld(lock) ? lock.extended(lock.deadline() + bridged) : lock),
+                locks.lastToken()));
         Producers producers = before.producers();
         execution.store(new Producers(producers.last().mapValues(last -> shifted(last, bridged)), producers.byUse()));
     }

@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
@@ -36,6 +37,22 @@ final class ElementExecution implements ElementAction.Handler {
     }
 
     @Override
+    public Result execute(ElementAction.Cancel action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        DeliveryRecord record = queue.deliveries().records().get(action.sequence());
+        boolean waiting = queue.origin() == null
+                && queue.contains(action.sequence())
+                && (record == null || record.status() != Status.IN_FLIGHT);
+        if (waiting) {
+            remove(queue, action.sequence());
+        }
+        return new Result.Flag(waiting);
+    }
+
+    @Override
     public Result execute(ElementAction.Retry action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
@@ -64,7 +81,7 @@ final class ElementExecution implements ElementAction.Handler {
         }
         execution.store(letters, letters.without(sequence));
         execution.store(
-                origin, origin.ready(sequence, DeliveryRecord.redriven()).withSize(sequence, size));
+                origin, origin.insert(sequence, DeliveryRecord.redriven(record)).withSize(sequence, size));
         return DONE;
     }
 
@@ -79,6 +96,9 @@ final class ElementExecution implements ElementAction.Handler {
             return missing(queue, sequence);
         }
         DeliveryRecord record = queue.deliveries().records().get(sequence);
+        if (record != null && record.status() == Status.BLOCKED) {
+            return wrongState(queue, sequence, "waits for an earlier element with its ordering key");
+        }
         if (record == null || (record.status() != Status.DELAYED && record.status() != Status.RETURNED)) {
             return wrongState(queue, sequence, "is not delayed");
         }
@@ -124,7 +144,11 @@ final class ElementExecution implements ElementAction.Handler {
             execution.rollBack(savepoint);
             return wrongState(queue, sequence, "does not fit, because queue " + action.target() + " is full");
         }
-        queues.offer(destination, List.of(action.body()), 0);
+        Result offered = queues.execute(new QueueAction.OfferWith(action.target(), action.body(), null, 0));
+        if (offered instanceof Result.Failed) {
+            execution.rollBack(savepoint);
+            return offered;
+        }
         return new Result.Count(destination.tail());
     }
 

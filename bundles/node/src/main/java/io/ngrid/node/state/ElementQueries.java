@@ -40,7 +40,12 @@ final class ElementQueries {
         return switch (wanted) {
             case READY -> ready(state, queue, from, max);
             case DELAYED ->
-                scan(state, queue, wanted, held.delayed() + held.returned() == 0 ? Answer.Listing.END : from, max);
+                scan(
+                        state,
+                        queue,
+                        wanted,
+                        held.delayed() + held.returned() + held.blocked() == 0 ? Answer.Listing.END : from,
+                        max);
             case IN_FLIGHT -> scan(state, queue, wanted, held.inFlight() == 0 ? Answer.Listing.END : from, max);
             case DEAD -> scan(state, letters, wanted, letters.origin() == null ? Answer.Listing.END : from, max);
         };
@@ -83,7 +88,7 @@ final class ElementQueries {
         return switch (record.status()) {
             case READY -> ElementState.READY;
             case IN_FLIGHT -> ElementState.IN_FLIGHT;
-            case DELAYED, RETURNED -> ElementState.DELAYED;
+            case DELAYED, RETURNED, BLOCKED -> ElementState.DELAYED;
         };
     }
 
@@ -94,7 +99,9 @@ final class ElementQueries {
         if (record == null) {
             return new Answer.Item(sequence, shown, 0, age, -1, null, null);
         }
-        long remaining = record.status() == DeliveryRecord.Status.READY || shown == ElementState.DEAD
+        long remaining = record.status() == DeliveryRecord.Status.READY
+                        || record.status() == DeliveryRecord.Status.BLOCKED
+                        || shown == ElementState.DEAD
                 ? -1
                 : Math.max(0, record.deadline() - state.time());
         DeliveryRecord.DeadLetter letter = record.deadLetter();

@@ -6,11 +6,14 @@ import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
@@ -58,6 +61,7 @@ final class Execution implements Action.Executor {
     private boolean used;
     private ExpiryIndex expiry;
     private Producers producers;
+    private Locks locks;
     private String caller = "";
 
     /** Hash of the deadline transitions in this entry; 0 if there were none. */
@@ -75,6 +79,7 @@ final class Execution implements Action.Executor {
         used = before.used();
         expiry = before.expiry();
         producers = before.producers();
+        locks = before.locks();
         queueExecution = new QueueExecution(this, level, now);
         deliveries = new DeliveryExecution(this, level, now);
         catalogExecution = new CatalogExecution(this, index, level);
@@ -138,6 +143,7 @@ final class Execution implements Action.Executor {
                 used,
                 expiry,
                 producers,
+                locks,
                 transitions == 0 ? hash : RunningHash.mixed(hash, transitions));
     }
 
@@ -182,6 +188,11 @@ final class Execution implements Action.Executor {
     }
 
     @Override
+    public LockAction.Handler locks() {
+        return new LockExecution(this, now);
+    }
+
+    @Override
     public MapAction.Handler maps() {
         return mapExecution;
     }
@@ -208,13 +219,27 @@ final class Execution implements Action.Executor {
         producers = changed;
     }
 
+    Locks heldLocks() {
+        return locks;
+    }
+
+    void store(Locks changed) {
+        locks = changed;
+    }
+
+    /** The hash of the ordering key in a body, or 0. Below level 8 a body is opaque [U1]. */
+    long orderingKey(byte[] body) {
+        return level < FeatureLevel.OFFER_OPTIONS ? 0 : Envelope.of(body).orderingHash();
+    }
+
     /** Adds a deadline transition to the hash. */
     void transitions(long queue, long sequence, int code) {
         transitions = RunningHash.mixed(RunningHash.mixed(RunningHash.mixed(transitions, queue), sequence), code);
     }
 
     /** Stores a changed queue. {@code before} is null for a new one. */
-    void store(@Nullable QueueState before, QueueState after) {
+    void store(@Nullable QueueState before, QueueState changed) {
+        QueueState after = changed.unblock(now);
         if (level >= FeatureLevel.DELIVERIES) {
             expiry = expiry.changed(before, after);
         }
@@ -469,5 +494,9 @@ final class Execution implements Action.Executor {
 
     static Result invalid(String message) {
         return new Result.Failed(Reason.BAD_COMMAND, message);
+    }
+
+    boolean isDuplicate(QueueAction.OfferWith offer) {
+        return queueExecution.keyed().isDuplicate(offer);
     }
 }

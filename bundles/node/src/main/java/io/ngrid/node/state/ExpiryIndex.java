@@ -4,6 +4,7 @@ import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.state.ExpiryIndex.Deadline;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryState;
 import io.ngrid.node.state.queue.QueueState;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param graceStart start of the grace period; deadlines up to this time had already passed
  * @param graceEnd end of the grace period; later deadlines do not take effect before it [Q8]
  * @param held total number of in-flight, delayed and dead-lettered elements [Q16]
+ * @param ordered total number of elements with an ordering key, except dead letters
+ * @param dedupKeys total number of deduplication keys
  */
-public record ExpiryIndex(OrderedMap<Deadline, Boolean> deadlines, long graceStart, long graceEnd, long held) {
-    public static final ExpiryIndex EMPTY = new ExpiryIndex(OrderedMap.empty(), 0, 0, 0);
+public record ExpiryIndex(
+        OrderedMap<Deadline, Boolean> deadlines,
+        long graceStart,
+        long graceEnd,
+        long held,
+        long ordered,
+        long dedupKeys) {
+    public static final ExpiryIndex EMPTY = new ExpiryIndex(OrderedMap.empty(), 0, 0, 0, 0, 0);
 
     /** Prefix that distinguishes map names here. It cannot occur in a queue name. */
     static final String MAP_PREFIX = "/";
@@ -43,7 +52,8 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> deadlines, long graceSta
 
     /** Starts or extends the grace period after a no-op entry. */
     ExpiryIndex withGracePeriod(long before, long now) {
-        return new ExpiryIndex(deadlines, before < graceEnd ? graceStart : before, now + GRACE_NANOS, held);
+        return new ExpiryIndex(
+                deadlines, before < graceEnd ? graceStart : before, now + GRACE_NANOS, held, ordered, dedupKeys);
     }
 
     /** Whether a lease, delay or TTL has expired, allowing for the grace period. */
@@ -78,7 +88,8 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> deadlines, long graceSta
         QueueState any = before == null ? after : before;
         return any == null
                 ? this
-                : changed(any.settings().name(), oldDeadline, newDeadline, heldIn(after) - heldIn(before));
+                : changed(any.settings().name(), oldDeadline, newDeadline, heldIn(after) - heldIn(before))
+                        .counted(before, after);
     }
 
     /** Accounts for a change of a map. A null argument means that it was created or deleted. */
@@ -108,12 +119,26 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> deadlines, long graceSta
         if (oldDeadline != newDeadline && newDeadline != DeliveryRecord.NO_DEADLINE) {
             changed = changed.put(new Deadline(newDeadline, name), true);
         }
-        return new ExpiryIndex(changed, graceStart, graceEnd, held + heldDelta);
+        return new ExpiryIndex(changed, graceStart, graceEnd, held + heldDelta, ordered, dedupKeys);
     }
 
+    private ExpiryIndex counted(@Nullable QueueState before, @Nullable QueueState after) {
+        DeliveryState old = before == null ? DeliveryState.NONE : before.deliveries();
+        DeliveryState next = after == null ? DeliveryState.NONE : after.deliveries();
+        int moreOrdered = next.ordering().size() - old.ordering().size();
+        int moreKeys = next.dedup().size() - old.dedup().size();
+        return moreOrdered == 0 && moreKeys == 0
+                ? this
+                : new ExpiryIndex(deadlines, graceStart, graceEnd, held, ordered + moreOrdered, dedupKeys + moreKeys);
+    }
+
+    /** Blocked elements have a separate limit, because at this one receives are rejected and could not unblock them. */
     private static long heldIn(@Nullable QueueState queue) {
         return queue == null
                 ? 0
-                : queue.origin() == null ? queue.deliveries().held().all() : queue.totalSize();
+                : queue.origin() == null
+                        ? queue.deliveries().held().all()
+                                - queue.deliveries().held().blocked()
+                        : queue.totalSize();
     }
 }

@@ -14,6 +14,8 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.StateView;
+import io.ngrid.node.state.lock.LockState;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeliveryState;
@@ -67,6 +69,7 @@ public record GridState(
         boolean used,
         ExpiryIndex expiry,
         Producers producers,
+        Locks locks,
         long hash)
         implements StateView {
 
@@ -85,6 +88,7 @@ public record GridState(
             false,
             ExpiryIndex.EMPTY,
             Producers.NONE,
+            Locks.NONE,
             0);
 
     /**
@@ -170,6 +174,7 @@ public record GridState(
                 true,
                 next.expiry,
                 next.producers,
+                locks.withoutHolders(),
                 hash);
     }
 
@@ -225,6 +230,7 @@ public record GridState(
                 used,
                 expiry,
                 producers,
+                locks,
                 hash);
     }
 
@@ -327,7 +333,7 @@ public record GridState(
         long acked = totals.acked()
                 + (letters == null ? 0 : letters.deliveries().totals().acked());
         long polled = queue.polled() + (letters == null ? 0 : letters.polled());
-        long waiting = (long) held.delayed() + held.returned();
+        long waiting = (long) held.delayed() + held.returned() + held.blocked();
         return new QueueCounts(
                 queue.offered(),
                 queue.size(),
@@ -429,5 +435,30 @@ public record GridState(
     public long growth(String map, byte[] key, byte[] value) {
         MapState target = map(map);
         return target == null ? 0 : target.growth(key, value);
+    }
+
+    /** The same state, with all later fencing tokens above a floor [Q29]. */
+    public GridState withTokenFloor(long floor) {
+        return new GridState(
+                appliedIndex,
+                appliedEpoch,
+                time,
+                configuration,
+                formation,
+                queues,
+                maps,
+                sessions,
+                ended,
+                tombstones,
+                used,
+                expiry,
+                producers,
+                locks.raised(floor),
+                hash);
+    }
+
+    /** Whether a lock's lease has not expired at this state's time. */
+    public boolean isHeld(LockState lock) {
+        return !expiry.isExpired(lock.deadline(), time);
     }
 }

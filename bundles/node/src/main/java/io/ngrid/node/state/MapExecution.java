@@ -31,7 +31,7 @@ final class MapExecution implements MapAction.Handler {
     @Override
     public Result execute(MapAction.Put action) {
         MapState map = execution.map(action.map());
-        return map == null ? Execution.unknownMap(action.map()) : put(map, action, 0);
+        return map == null ? Execution.unknownMap(action.map()) : put(map, action, 0, false);
     }
 
     @Override
@@ -41,7 +41,18 @@ final class MapExecution implements MapAction.Handler {
             return Execution.invalid("a time to live of " + ttlNanos + " ns");
         }
         MapState map = execution.map(action.put().map());
-        return map == null ? Execution.unknownMap(action.put().map()) : put(map, action.put(), ttlNanos);
+        return map == null ? Execution.unknownMap(action.put().map()) : put(map, action.put(), ttlNanos, false);
+    }
+
+    @Override
+    public Result execute(MapAction.PutWithExpiry action) {
+        if (action.ttlNanos() < 0 || action.ttlNanos() > DeliveryAction.MAX_DELAY_NANOS) {
+            return Execution.invalid("a time to live of " + action.ttlNanos() + " ns");
+        }
+        MapState map = execution.map(action.put().map());
+        return map == null
+                ? Execution.unknownMap(action.put().map())
+                : put(map, action.put(), action.ttlNanos(), action.keep());
     }
 
     @Override
@@ -69,12 +80,17 @@ final class MapExecution implements MapAction.Handler {
     }
 
     /** A {@code ttlNanos} of 0 selects the map's default TTL. */
-    private Result put(MapState map, MapAction.Put put, long ttlNanos) {
+    private Result put(MapState map, MapAction.Put put, long ttlNanos, boolean keep) {
         ByteKey key = new ByteKey(put.key());
         StoredValue before = map.entries().get(key);
         boolean holds = MapState.conditionHolds(put, before);
         if (holds) {
-            put(map, key, before, new StoredValue(put.value(), index, deadline(map, ttlNanos)));
+            put(
+                    map,
+                    key,
+                    before,
+                    new StoredValue(
+                            put.value(), index, keep && before != null ? before.deadline() : deadline(map, ttlNanos)));
         }
         return previous(holds, before);
     }

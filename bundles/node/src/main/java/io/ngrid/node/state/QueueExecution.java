@@ -45,6 +45,20 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     @Override
+    public Result execute(QueueAction.OfferWith action) {
+        return keyed().offer(action);
+    }
+
+    @Override
+    public Result execute(RestoreAction.AddKeys action) {
+        return keyed().restore(action);
+    }
+
+    KeyedOffers keyed() {
+        return new KeyedOffers(execution, this, now);
+    }
+
+    @Override
     public Result execute(QueueAction.Poll action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : poll(queue, action.max());
@@ -87,7 +101,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     /** Appends elements, which become ready after the delay if it is not 0. */
-    Result offer(QueueState queue, List<byte[]> elements, long delay) {
+    private Result offer(QueueState queue, List<byte[]> elements, long delay) {
         int count = elements.size();
         if (count == 0) {
             return Execution.invalid("an offer without elements");
@@ -114,13 +128,17 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     private Result offer(QueueState queue, QueueAction.OfferDelayed offer) {
-        long delay = offer.delayNanos();
+        Result invalid = checkDelay(queue, offer.delayNanos());
+        return invalid != null ? invalid : offer(queue, offer.bodies(), offer.delayNanos());
+    }
+
+    static @Nullable Result checkDelay(QueueState queue, long delay) {
         if (delay < 1 || delay > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("an offer with a delay of " + delay + " ns");
         }
         Duration ttl = queue.settings().deliveries().elementTtl();
         return ttl == null || delay < ttl.toNanos()
-                ? offer(queue, offer.bodies(), delay)
+                ? null
                 : Execution.rejected(
                         Reason.NOT_ALLOWED,
                         "queue " + queue.settings().name() + " has element.ttl = " + ttl + ": an element delayed by "
@@ -139,17 +157,24 @@ final class QueueExecution implements QueueAction.Handler {
         if (!live.isEmpty() && !queue.hasRoom(live.size(), Action.totalBytes(live))) {
             return new Result.Flag(false);
         }
+        Result tooMany = keyed().checkOrdered(live.stream()
+                .filter(body -> execution.orderingKey(body) != 0)
+                .count());
+        if (tooMany != null) {
+            return tooMany;
+        }
         QueueState after = queue;
         QueueState letters = execution.deadLetters(queue);
         for (SavedElement element : elements) {
             long sequence = after.tail();
-            DeliveryRecord record = SavedItems.toRecord(element, now);
+            DeliveryRecord record =
+                    SavedItems.toRecord(element, now).withOrderingKey(execution.orderingKey(element.body()));
             if (element.deadLetter() != null) {
                 after = after.skip(1);
-                letters = insert(letters, sequence, record);
+                letters = letters.insert(sequence, record);
             } else {
                 after = stamped(after, element);
-                after = record.isTrivial() ? after.append(1) : insert(after.skip(1), sequence, record);
+                after = record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record);
                 after = after.withSize(sequence, element.body().length);
             }
         }
@@ -160,12 +185,6 @@ final class QueueExecution implements QueueAction.Handler {
         execution.store(execution.deadLetters(queue), letters);
         execution.store(queue, after);
         return new Result.Flag(true);
-    }
-
-    private static QueueState insert(QueueState queue, long sequence, DeliveryRecord record) {
-        return record.status() == DeliveryRecord.Status.READY
-                ? queue.ready(sequence, record)
-                : queue.with(queue.deliveries().with(sequence, record));
     }
 
     static Result rejectOffer(QueueState queue) {
@@ -193,7 +212,8 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     /** Makes room by dropping the oldest elements if the policy allows. Returns null if the new elements cannot fit. */
-    private @Nullable QueueState withRoom(QueueState queue, int count, long bytes) {
+    @Nullable
+    QueueState withRoom(QueueState queue, int count, long bytes) {
         if (queue.hasRoom(count, bytes)) {
             return queue;
         }

@@ -27,6 +27,8 @@ final class RunningHash {
     private static final int RECEIVED = 12;
     private static final int COUNT = 13;
     private static final int STEP = 14;
+    private static final int OFFERED = 15;
+    private static final int LOCKED = 16;
 
     private long hash;
 
@@ -103,6 +105,13 @@ final class RunningHash {
         } else if (result instanceof Result.Count count) {
             add(COUNT);
             add(count.value());
+        } else if (result instanceof Result.Offered offered) {
+            add(OFFERED);
+            add(offered.verdict().code());
+            add(offered.sequence());
+        } else if (result instanceof Result.Locked locked) {
+            add(LOCKED);
+            add(locked.token());
         } else if (result instanceof Result.Step step) {
             add(STEP);
             add(step.verdict().code());

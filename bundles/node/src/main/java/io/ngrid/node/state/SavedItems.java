@@ -5,10 +5,12 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.DedupKeys;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
@@ -36,7 +38,11 @@ public final class SavedItems {
             return new SavedElement(body, 0, 0, false, ttl, null, null);
         }
         boolean retry = record.status() == DeliveryRecord.Status.RETURNED;
-        boolean waits = retry || record.status() == DeliveryRecord.Status.DELAYED;
+        boolean waits = retry
+                || record.status() == DeliveryRecord.Status.DELAYED
+                || (record.status() == DeliveryRecord.Status.BLOCKED
+                        && record.deadline() != DeliveryRecord.NO_DEADLINE
+                        && record.deadline() > now);
         DeliveryRecord.DeadLetter letter = record.deadLetter();
         return new SavedElement(
                 body,
@@ -71,7 +77,8 @@ public final class SavedItems {
                                 deadLetter.reason(),
                                 now - deadLetter.ageNanos(),
                                 deadLetter.attempts(),
-                                element.body().length));
+                                element.body().length),
+                0);
     }
 
     /** Passes all entries of a map to a consumer, in key order. */
@@ -97,5 +104,13 @@ public final class SavedItems {
             }
         }
         return all;
+    }
+
+    /** Passes the deduplication keys of a queue to a consumer, oldest first. */
+    public static void forEachKey(GridState state, QueueState queue, Consumer<SavedKey> to) {
+        DedupKeys keys = queue.deliveries().dedup();
+        keys.byAge()
+                .forEach(entry -> to.accept(new SavedKey(
+                        entry.key(), Math.min(state.time() - keys.logTime(entry), RestoreAction.MAX_NANOS))));
     }
 }

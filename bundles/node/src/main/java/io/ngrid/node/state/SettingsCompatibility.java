@@ -31,6 +31,7 @@ final class SettingsCompatibility {
                 difference(subject, "max.deliveries", current.maxDeliveries(), wanted.maxDeliveries()),
                 difference(subject, "element.ttl", current.elementTtl(), wanted.elementTtl()),
                 difference(subject, "capacity.bytes", current.capacityBytes(), wanted.capacityBytes()),
+                difference(subject, "dedup.window", current.dedupWindow(), wanted.dedupWindow()),
                 difference(subject, "strict order", current.strict(), wanted.strict()));
     }
 

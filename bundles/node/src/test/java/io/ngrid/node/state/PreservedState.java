@@ -114,8 +114,8 @@ final class PreservedState {
             new Row(
                     "DeliveryState.held",
                     s -> queue(s).deliveries().held(),
-                    new DeliveryState.Held(1, 1, 1),
-                    new DeliveryState.Held(0, 1, 1)),
+                    new DeliveryState.Held(1, 1, 1, 0),
+                    new DeliveryState.Held(0, 1, 1, 0)),
             same("DeliveryState.records", s -> queue(s).deliveries().records().size(), 5),
             same("DeliveryState.sizes", s -> queue(s).deliveries().sizes().bytes(), 47),
             same("DeliveryState.offerTimes", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),

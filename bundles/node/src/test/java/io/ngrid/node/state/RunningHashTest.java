@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.util.HashMap;
@@ -126,6 +127,7 @@ class RunningHashTest {
                 state.used(),
                 state.expiry(),
                 state.producers(),
+                Locks.NONE,
                 hash);
     }
 }

@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,12 @@ public interface ContentSink {
     void queue(Queue queue);
 
     void element(SavedElement element);
+
+    /** A deduplication key of the current queue, after its elements. */
+    void key(SavedKey key);
+
+    /** The last fencing token of the source. */
+    void lastToken(long token);
 
     void map(Map map);
 

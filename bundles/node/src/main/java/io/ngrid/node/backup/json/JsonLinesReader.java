@@ -7,15 +7,18 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.command.SettingsCodec;
 import java.io.BufferedInputStream;
@@ -30,6 +33,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the format that {@link JsonLinesWriter} writes. Errors name the file and the line. */
@@ -140,6 +145,12 @@ public final class JsonLinesReader {
             }
         } else if (line.contains("codec")) {
             queue(line);
+        } else if (line.contains("dedupDigest")) {
+            requireSection("queue " + line.text("queue"));
+            sink.key(new SavedKey(
+                    UUID.fromString(line.text("dedupDigest")), line.nanos("age", RestoreAction.MAX_NANOS)));
+        } else if (line.contains("lastToken")) {
+            sink.lastToken(line.number("lastToken"));
         } else if (line.contains("queue")) {
             element(line);
         } else if (line.contains("producer")) {
@@ -172,7 +183,8 @@ public final class JsonLinesReader {
                 line.duration("elementTtl"),
                 line.has("capacityBytes") ? line.number("capacityBytes") : null,
                 line.has("strict") ? line.bool("strict") : null,
-                line.has("deadLetterQueue") ? line.text("deadLetterQueue") : null);
+                line.has("deadLetterQueue") ? line.text("deadLetterQueue") : null,
+                line.duration("dedupWindow"));
         QueueSettings settings = new QueueSettings(
                 line.text("queue"),
                 codec,
@@ -206,13 +218,23 @@ public final class JsonLinesReader {
         (letter == null ? items : deadLetters).add();
         boolean retry = line.has("retryDelay");
         sink.element(new SavedElement(
-                line.bytes("element", codec),
+                body(line),
                 line.integer("attempts", 0),
                 line.nanos(retry ? "retryDelay" : "delay", DeliveryAction.MAX_DELAY_NANOS),
                 retry,
                 letter == null ? line.ttl(RestoreAction.MAX_NANOS) : RestoreAction.DEFAULT_TTL,
                 line.has("node") ? new NodeId(line.text("node")).value() : null,
                 letter));
+    }
+
+    private byte[] body(JsonMembers line) {
+        OfferOptions options = line.has("orderingKey")
+                ? OfferOptions.NONE.withOrderingKey(line.text("orderingKey"))
+                : OfferOptions.NONE;
+        for (Map.Entry<String, String> header : line.texts("headers").entrySet()) {
+            options = options.withHeader(header.getKey(), header.getValue());
+        }
+        return Envelope.wrap(line.bytes("element", codec), options.orderingKey().orElse(null), options.headers());
     }
 
     private void map(JsonMembers line) {

@@ -8,10 +8,12 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.command.SettingsCodec;
 import java.io.IOException;
@@ -89,6 +91,7 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("elementTtl", deliveries.elementTtl())
                 .put("capacityBytes", deliveries.capacityBytes())
                 .put("strict", deliveries.strict())
+                .put("dedupWindow", deliveries.dedupWindow())
                 .put("deadLetterQueue", deliveries.deadLetters())
                 .put("paused", queue.paused() ? true : null)
                 .put("level", queue.level())
@@ -101,7 +104,10 @@ public final class JsonLinesWriter implements ContentSink {
         SavedElement.DeadLetter letter = element.deadLetter();
         // Scripts select lines by "queue", and must not mistake a dead letter for an element.
         Line line = new Line("queue", letter == null ? name : deadLetterQueue);
-        value(line, "element", elements, element.body());
+        value(line, "element", elements, Envelope.payload(element.body()));
+        Envelope envelope = Envelope.of(element.body());
+        line.put("orderingKey", envelope.orderingKey())
+                .put("headers", envelope.headers().isEmpty() ? null : envelope.headers());
         if (letter != null) {
             line.put("deadLetterOf", name)
                     .put("reason", letter.reason())
@@ -121,6 +127,18 @@ public final class JsonLinesWriter implements ContentSink {
         return nanos == RestoreAction.DEFAULT_TTL
                 ? line
                 : line.put("ttl", nanos == RestoreAction.NO_TTL ? "none" : Duration.ofNanos(nanos));
+    }
+
+    @Override
+    public void key(SavedKey key) {
+        write(new Line("queue", name)
+                .put("dedupDigest", key.digest().toString())
+                .put("age", Duration.ofNanos(key.ageNanos())));
+    }
+
+    @Override
+    public void lastToken(long token) {
+        write(new Line("lastToken", token));
     }
 
     @Override
@@ -164,6 +182,8 @@ public final class JsonLinesWriter implements ContentSink {
             case CHANGED -> "changed";
             case FULL -> "full";
             case STALE -> "stale";
+            case DUPLICATE -> "duplicate";
+            case LOCK_LOST -> "lock-lost";
         };
     }
 

@@ -6,6 +6,7 @@ import io.ngrid.node.command.RestoreAction;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -153,5 +154,19 @@ final class JsonMembers {
                 contains(name)
                         ? name + " = " + Printable.value(String.valueOf(get(name))) + " is not allowed: " + allowed
                         : "member " + name + " is missing: " + allowed);
+    }
+
+    /** An object of strings; empty if the member is missing. */
+    Map<String, String> texts(String name) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        if (!has(name)) {
+            return texts;
+        }
+        if (!(get(name) instanceof Map<?, ?> object)
+                || !object.values().stream().allMatch(String.class::isInstance)) {
+            throw invalid(name, "an object of strings");
+        }
+        object.forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value)));
+        return texts;
     }
 }

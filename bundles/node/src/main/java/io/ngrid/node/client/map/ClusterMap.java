@@ -4,6 +4,7 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DistributedMap;
+import io.ngrid.api.Expiry;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSettings;
@@ -13,13 +14,16 @@ import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.OptionActions;
 import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.view.Audit;
 import java.time.Duration;
@@ -141,10 +145,50 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean replaceIfVersion(K key, long version, V value) {
+        return calls.write(Result.Previous.class, putIfVersion(key, version, value))
+                .done();
+    }
+
+    @Override
+    public boolean replaceIfVersion(K key, long version, V value, Expiry expiry) {
+        return calls.write(Result.Previous.class, expiring(putIfVersion(key, version, value), expiry))
+                .done();
+    }
+
+    @Override
+    public @Nullable V putIfAbsent(K key, V value, Expiry expiry) {
+        return previousValue(calls.write(expiring(putAction(key, value, MapAction.Condition.ABSENT), expiry)));
+    }
+
+    @Override
+    public @Nullable V merge(
+            K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function, Expiry expiry) {
+        Objects.requireNonNull(value, "value");
+        Objects.requireNonNull(function, "function");
+        Objects.requireNonNull(expiry, "expiry");
+        byte[] encoded = payloads.encodeKey(key);
+        return update(
+                new OptimisticUpdate(name, calls, encoded, put -> expiring(put, expiry)),
+                encoded,
+                null,
+                current -> current == null ? value : function.apply(current, value));
+    }
+
+    @Override
+    public AtomicPart putting(K key, V value, Expiry expiry) {
+        return new AtomicPart.PutWithExpiry(
+                (AtomicPart.Put) putting(key, value), Objects.requireNonNull(expiry, "expiry"));
+    }
+
+    private MapAction.Put putIfVersion(K key, long version, V value) {
         MapAction.Condition condition = version == 0 ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
         MapAction.Put put = putAction(key, value, condition);
-        MapAction.Put conditional = new MapAction.Put(name, put.key(), put.value(), condition, version);
-        return calls.write(Result.Previous.class, conditional).done();
+        return new MapAction.Put(name, put.key(), put.value(), condition, version);
+    }
+
+    private Action expiring(MapAction.Put put, Expiry expiry) {
+        Failures.requireLevel(client, calls.level(), FeatureLevel.MAP_EXPIRY, "conditional writes with a time to live");
+        return OptionActions.put(put, expiry);
     }
 
     @Override
@@ -342,7 +386,14 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
      */
     private @Nullable V update(
             byte[] key, OptimisticUpdate.@Nullable Current known, Function<@Nullable V, @Nullable V> function) {
-        OptimisticUpdate update = newUpdate(key);
+        return update(newUpdate(key), key, known, function);
+    }
+
+    private @Nullable V update(
+            OptimisticUpdate update,
+            byte[] key,
+            OptimisticUpdate.@Nullable Current known,
+            Function<@Nullable V, @Nullable V> function) {
         OptimisticUpdate.Current current = known == null ? update.read() : known;
         while (true) {
             byte[] value = current.value();
@@ -355,7 +406,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     private OptimisticUpdate newUpdate(byte[] key) {
-        return new OptimisticUpdate(name, calls, key);
+        return new OptimisticUpdate(name, calls, key, put -> put);
     }
 
     // ---- bulk operations

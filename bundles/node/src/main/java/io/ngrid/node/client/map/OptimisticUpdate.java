@@ -8,6 +8,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,10 @@ final class OptimisticUpdate {
     private final ClusterCalls calls;
     private final byte[] key;
     private final long deadline;
+    private final Function<MapAction.Put, Action> withExpiry;
 
-    OptimisticUpdate(String map, ClusterCalls calls, byte[] key) {
+    OptimisticUpdate(String map, ClusterCalls calls, byte[] key, Function<MapAction.Put, Action> withExpiry) {
+        this.withExpiry = withExpiry;
         this.map = map;
         this.calls = calls;
         this.key = key;
@@ -40,7 +43,7 @@ final class OptimisticUpdate {
     boolean put(Current current, byte[] value) {
         MapAction.Condition condition =
                 current.value() == null ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
-        return tryWrite(new MapAction.Put(map, key, value, condition, current.version()));
+        return tryWrite(withExpiry.apply(new MapAction.Put(map, key, value, condition, current.version())));
     }
 
     /** Removes the value, if there is one. Returns false if the key was changed concurrently. */

@@ -13,10 +13,13 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.metrics.ConsumerMeter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +33,7 @@ final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery {
     private final DeliveryRef id;
     private final int attempt;
     private final E element;
+    private final Envelope envelope;
 
     /** Shared with the copies that {@link QueueReceiver#resume} makes. */
     final ConsumerMeter.Handling handling;
@@ -40,7 +44,9 @@ final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery {
             DeliveryRef id,
             int attempt,
             E element,
+            Envelope envelope,
             ConsumerMeter.Handling handling) {
+        this.envelope = envelope;
         this.handling = handling;
         this.client = client;
         this.timeoutNanos = timeoutNanos;
@@ -62,6 +68,16 @@ final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery {
     @Override
     public int attempt() {
         return attempt;
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return envelope.headers();
+    }
+
+    @Override
+    public Optional<String> orderingKey() {
+        return Optional.ofNullable(envelope.orderingKey());
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OfferResult;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueConsumer;
@@ -17,11 +19,14 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.client.Operation;
+import io.ngrid.node.client.OptionActions;
 import io.ngrid.node.client.Payloads;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
@@ -141,6 +146,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public boolean addAll(Collection<? extends E> elements) {
         checkNotSelf(elements, "a queue cannot be added to itself");
         List<byte[]> bodies = Payloads.encodeEach(codec, elements, calls.level(), "an element");
+        bodies.replaceAll(Envelope::plain);
         for (List<byte[]> chunk : Payloads.chunks(bodies, Payloads::size)) {
             if (!calls.write(new QueueAction.Offer(name, chunk)).flag()) {
                 chunk.forEach(this::addOrThrow);
@@ -199,7 +205,39 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public AtomicPart offering(E element, Duration delay) {
         DurationLimits.delay(delay);
         calls.ensureCreated();
-        return new AtomicPart.Offer(name, offerAction(element).bodies().get(0), delay);
+        return new AtomicPart.Offer(name, payload(element, calls.level()), delay);
+    }
+
+    @Override
+    public OfferResult offer(E element, OfferOptions options) {
+        return OptionActions.result(calls.write(offerWith(element, options, calls.level())));
+    }
+
+    @Override
+    public CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
+        return calls.writeAsync(offerWith(element, options, client.level()), OptionActions::result);
+    }
+
+    @Override
+    public AtomicPart offering(E element, OfferOptions options) {
+        calls.ensureCreated();
+        return new AtomicPart.OfferWithOptions(
+                name, payload(element, calls.level()), Objects.requireNonNull(options, "options"));
+    }
+
+    @Override
+    public boolean cancel(long sequence) {
+        Failures.requireLevel(client, calls.level(), FeatureLevel.OFFER_OPTIONS, "cancelling");
+        return calls.write(new ElementAction.Cancel(name, sequence)).flag();
+    }
+
+    private QueueAction.OfferWith offerWith(E element, OfferOptions options, int level) {
+        Failures.requireLevel(client, level, FeatureLevel.OFFER_OPTIONS, "offer options");
+        return OptionActions.offer(name, payload(element, FeatureLevel.OFFER_OPTIONS), options);
+    }
+
+    private byte[] payload(E element, int level) {
+        return Payloads.encode(codec, Objects.requireNonNull(element, "element"), level, "an element");
     }
 
     private QueueAction.Poll pollAction(int max, long waitNanos) {
@@ -212,12 +250,13 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private QueueAction.Offer offerAction(E element, int level) {
-        Objects.requireNonNull(element, "element");
-        return new QueueAction.Offer(name, List.of(Payloads.encode(codec, element, level, "an element")));
+        return new QueueAction.Offer(name, List.of(Envelope.plain(payload(element, level))));
     }
 
     private List<byte[]> encodeAll(Collection<? extends E> elements, int level) {
-        return Payloads.encodeAll(codec, elements, level, "an element");
+        List<byte[]> bodies = Payloads.encodeAll(codec, elements, level, "an element");
+        bodies.replaceAll(Envelope::plain);
+        return bodies;
     }
 
     // ---- polls and receives
@@ -493,7 +532,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private E decode(byte[] body, long sequence, String disposition) {
         try {
-            return Objects.requireNonNull(codec.decode(body), "the codec returned null");
+            return Objects.requireNonNull(codec.decode(Envelope.payload(body)), "the codec returned null");
             // includes checked exceptions, which some JVM languages throw: the element was removed and must not be lost
         } catch (Throwable e) {
             throw new CodecException(

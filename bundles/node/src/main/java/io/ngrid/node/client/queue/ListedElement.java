@@ -3,7 +3,9 @@ package io.ngrid.node.client.queue;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueElement;
 import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Envelope;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** An element of a listing. It is decoded on request, so that one undecodable element does not hide the others. */
@@ -54,13 +56,23 @@ final class ListedElement<E> implements QueueElement<E> {
     }
 
     @Override
+    public Map<String, String> headers() {
+        return Envelope.of(body).headers();
+    }
+
+    @Override
+    public Optional<String> orderingKey() {
+        return Optional.ofNullable(Envelope.of(body).orderingKey());
+    }
+
+    @Override
     public byte[] bytes() {
-        return body.clone();
+        return Envelope.payload(body.clone());
     }
 
     @Override
     public E element() {
-        return decoder.decode(bytes(), item.sequence(), "left in place");
+        return decoder.decode(body.clone(), item.sequence(), "left in place");
     }
 
     private static Optional<Duration> duration(long nanos) {

@@ -12,6 +12,7 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
@@ -141,9 +142,16 @@ final class QueueReceiver<E> {
             DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
             try {
+                Envelope envelope = Envelope.of(response.bodies().get(i));
                 E element = decoder.decode(response.bodies().get(i), sequence, "received");
                 readable.add(new ClusterDelivery<>(
-                        client, calls.timeoutNanos(), id, attempt, element, consumer.delivered(now, leaseNanos)));
+                        client,
+                        calls.timeoutNanos(),
+                        id,
+                        attempt,
+                        element,
+                        envelope,
+                        consumer.delivered(now, leaseNanos)));
                 guard.onDecoded();
             } catch (CodecException e) {
                 if (wasInterrupted(e)) {
@@ -215,6 +223,7 @@ final class QueueReceiver<E> {
                 new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt()),
                 delivery.attempt(),
                 delivery.element(),
+                new Envelope(delivery.orderingKey().orElse(null), delivery.headers(), 0),
                 delivery instanceof ClusterDelivery<E> original
                         ? original.handling
                         : meter.get().delivered(System.nanoTime(), 0));

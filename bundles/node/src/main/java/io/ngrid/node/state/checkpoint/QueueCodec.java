@@ -7,12 +7,14 @@ import io.ngrid.node.collect.SequenceTree.Node;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.command.SettingsCodec;
+import io.ngrid.node.state.queue.DedupKeys;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.DeliveryState;
 import io.ngrid.node.state.queue.ElementSizes;
 import io.ngrid.node.state.queue.OfferTimes;
+import io.ngrid.node.state.queue.OrderingKeys;
 import io.ngrid.node.state.queue.QueueState;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -54,8 +56,13 @@ final class QueueCodec {
             block.varint(deliveries.early().lengths().size());
             block.varint(deliveries.records().size());
             block.varint(deliveries.sizes().blocks().size());
-            if (deliveries.paused()) { // omitted otherwise, so that releases below level 7 can read the block
-                block.bool(true);
+            // Trailing fields are omitted while they are unused, so that older releases can read the block.
+            if (deliveries.paused() || deliveries.dedup().size() > 0) {
+                block.bool(deliveries.paused());
+            }
+            if (deliveries.dedup().size() > 0) {
+                block.varint(deliveries.dedup().size());
+                block.varint(deliveries.dedup().shift());
             }
         });
         for (Node<Long> run : deliveries.early().lengths()) {
@@ -72,6 +79,13 @@ final class QueueCodec {
                 block.varint(sizes.key);
                 block.longs(
                         Arrays.stream(sizes.value.sizes).asLongStream().boxed().toList());
+            });
+        }
+        for (DedupKeys.Entry entry : deliveries.dedup().byAge()) {
+            StateCodec.writeBlock(out, block -> {
+                block.uuid(entry.key());
+                block.varint(entry.sequence());
+                block.varint(deliveries.dedup().logTime(entry));
             });
         }
     }
@@ -92,9 +106,12 @@ final class QueueCodec {
             out.varint(letter.attempts());
             out.varint(letter.size());
         }
+        if (record.orderingKey() != 0) {
+            out.fixed(record.orderingKey());
+        }
     }
 
-    private record Header(QueueState queue, long runs, long records, long sizes) {}
+    private record Header(QueueState queue, long runs, long records, long sizes, long keys) {}
 
     QueueState read(DataInput in) throws IOException {
         Header header = header(StateCodec.block(in));
@@ -117,8 +134,14 @@ final class QueueCodec {
             sizes = sizes.with(block.varint(), new ElementSizes.Block(lengths(block.longs())));
             block.end();
         }
+        DedupKeys keys = deliveries.dedup();
+        for (long left = header.keys(); left > 0; left--) {
+            ByteReader block = StateCodec.block(in);
+            keys = keys.with(block.uuid(), block.varint(), block.varint());
+            block.end();
+        }
         try {
-            return header.queue().with(deliveries.with(new ElementSizes(sizes)));
+            return header.queue().with(deliveries.with(new ElementSizes(sizes)).with(keys));
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -145,7 +168,7 @@ final class QueueCodec {
             record.varint();
             size += status(record) == Status.READY ? 0 : 1;
         }
-        for (long left = header.sizes(); left > 0; left--) {
+        for (long left = header.sizes() + header.keys(); left > 0; left--) {
             StateCodec.block(in);
         }
         return new StateSummary.Part(header.queue().settings().name(), size);
@@ -173,7 +196,9 @@ final class QueueCodec {
                 expiredBelow,
                 offerTimes,
                 ElementSizes.NONE,
-                false);
+                false,
+                OrderingKeys.NONE,
+                DedupKeys.NONE);
         try {
             QueueState queue =
                     new QueueState(created, settings, head, tail, offered, polled, deliveries, deadLetters, origin);
@@ -181,8 +206,10 @@ final class QueueCodec {
             long records = block.varint();
             long sizes = block.varint();
             boolean paused = block.remaining() > 0 && block.bool();
+            long keys = block.remaining() > 0 ? block.varint() : 0;
+            DedupKeys dedup = DedupKeys.NONE.shifted(keys > 0 ? block.varint() : 0);
             block.end();
-            return new Header(queue.with(deliveries.paused(paused)), runs, records, sizes);
+            return new Header(queue.with(deliveries.paused(paused).with(dedup)), runs, records, sizes, keys);
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -198,7 +225,15 @@ final class QueueCodec {
         DeadLetter letter =
                 block.bool() ? new DeadLetter(block.string(), block.varint(), block.integer(), block.integer()) : null;
         String interned = node == null ? null : nodes.computeIfAbsent(node, name -> name);
-        return new DeliveryRecord(status, attempts, receipt, deadline, interned, ttlExempt, letter);
+        return new DeliveryRecord(
+                status,
+                attempts,
+                receipt,
+                deadline,
+                interned,
+                ttlExempt,
+                letter,
+                block.remaining() > 0 ? block.fixed() : 0);
     }
 
     /** The codes are stored, so never reuse one. */
@@ -208,6 +243,7 @@ final class QueueCodec {
             case DELAYED -> 2;
             case RETURNED -> 3;
             case READY -> 4;
+            case BLOCKED -> 5;
         };
     }
 

@@ -79,6 +79,10 @@ public final class StateCodec {
                 header.varint(state.expiry().graceEnd());
                 header.varint(state.producers().last().size());
             }
+            if (state.locks().lastToken() > 0) { // omitted otherwise, so that releases below level 8 can read the block
+                header.varint(state.locks().lastToken());
+                header.varint(state.locks().byName().size());
+            }
         });
         for (QueueState queue : state.queues().values()) {
             if (format == THIRD_FORMAT) {
@@ -111,6 +115,7 @@ public final class StateCodec {
                 block.varint(producer.time());
             });
         }
+        LockCodec.write(out, state.locks());
     }
 
     private static int format(int level) {
@@ -135,7 +140,9 @@ public final class StateCodec {
             Tombstones tombstones,
             long graceStart,
             long graceEnd,
-            long producers) {
+            long producers,
+            long lastToken,
+            long locks) {
         /** Whether maps record the feature level of their keys. */
         boolean hasKeyLevels() {
             return format >= SECOND_FORMAT;
@@ -172,7 +179,9 @@ public final class StateCodec {
                 second ? new Tombstones(names(header), names(header), header.varint()) : Tombstones.NONE,
                 third ? header.varint() : 0,
                 third ? header.varint() : 0,
-                third ? header.varint() : 0);
+                third ? header.varint() : 0,
+                third && header.remaining() > 0 ? header.varint() : 0,
+                third && header.remaining() > 0 ? header.varint() : 0);
         header.end();
         return read;
     }
@@ -185,7 +194,8 @@ public final class StateCodec {
     public static GridState read(DataInput in) throws IOException {
         Header header = readHeader(in);
         Map<String, QueueState> queues = TreeMap.empty();
-        ExpiryIndex expiry = new ExpiryIndex(ExpiryIndex.EMPTY.deadlines(), header.graceStart(), header.graceEnd(), 0);
+        ExpiryIndex expiry =
+                new ExpiryIndex(ExpiryIndex.EMPTY.deadlines(), header.graceStart(), header.graceEnd(), 0, 0, 0);
         QueueCodec queueCodec = new QueueCodec();
         for (long i = 0; i < header.queues(); i++) {
             QueueState queue = header.hasDeliveries() ? queueCodec.read(in) : readQueue(block(in));
@@ -231,6 +241,7 @@ public final class StateCodec {
                 header.used(),
                 expiry,
                 producers,
+                LockCodec.read(in, header.locks(), header.lastToken()),
                 header.hash());
     }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that holds it or last held it, if any
  * @param ttlExempt whether it is exempt from the TTL because it was redriven [Q14]
  * @param deadLetter set if it is a dead letter
+ * @param orderingKey the hash of its ordering key, or 0 [Q27]
  */
 public record DeliveryRecord(
         Status status,
@@ -19,7 +20,8 @@ public record DeliveryRecord(
         long deadline,
         @Nullable String node,
         boolean ttlExempt,
-        @Nullable DeadLetter deadLetter) {
+        @Nullable DeadLetter deadLetter,
+        long orderingKey) {
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
     public enum Status {
@@ -30,7 +32,9 @@ public record DeliveryRecord(
         /** Offered with a delay. */
         DELAYED,
         /** Nacked with a delay. */
-        RETURNED
+        RETURNED,
+        /** Waiting for another element with its ordering key. Its deadline, if any, is the end of its delay. */
+        BLOCKED
     }
 
     /**
@@ -42,8 +46,8 @@ public record DeliveryRecord(
      */
     public record DeadLetter(String reason, long time, int attempts, int size) {}
 
-    static DeliveryRecord delayed(long end) {
-        return new DeliveryRecord(Status.DELAYED, 0, 0, end, null, false, null);
+    public static DeliveryRecord delayed(long end) {
+        return new DeliveryRecord(Status.DELAYED, 0, 0, end, null, false, null, 0);
     }
 
     public static DeliveryRecord inFlight(@Nullable DeliveryRecord before, long receipt, long end, String node) {
@@ -54,35 +58,63 @@ public record DeliveryRecord(
                 end,
                 node,
                 before != null && before.ttlExempt,
-                before == null ? null : before.deadLetter);
+                before == null ? null : before.deadLetter,
+                before == null ? 0 : before.orderingKey);
     }
 
     public DeliveryRecord extended(long later) {
-        return new DeliveryRecord(status, attempts, receipt, Math.max(deadline, later), node, ttlExempt, deadLetter);
+        return new DeliveryRecord(
+                status, attempts, receipt, Math.max(deadline, later), node, ttlExempt, deadLetter, orderingKey);
     }
 
     /** The record after a nack, or after a delay has expired. */
     public DeliveryRecord ready(int counted) {
-        return new DeliveryRecord(Status.READY, counted, 0, NO_DEADLINE, node, ttlExempt, deadLetter);
+        return new DeliveryRecord(Status.READY, counted, 0, NO_DEADLINE, node, ttlExempt, deadLetter, orderingKey);
     }
 
     public DeliveryRecord returned(int counted, long until) {
-        return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, ttlExempt, deadLetter);
+        return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, ttlExempt, deadLetter, orderingKey);
     }
 
     /** Resets the attempts, because deliveries from the dead-letter queue are counted separately. */
     public DeliveryRecord dead(String reason, long now, int size) {
         return new DeliveryRecord(
-                Status.READY, 0, 0, NO_DEADLINE, node, false, new DeadLetter(reason, now, attempts, size));
+                Status.READY, 0, 0, NO_DEADLINE, node, false, new DeadLetter(reason, now, attempts, size), orderingKey);
     }
 
     /** The record of a dead letter that is back in its source queue. */
-    public static DeliveryRecord redriven() {
-        return new DeliveryRecord(Status.READY, 0, 0, NO_DEADLINE, null, true, null);
+    public static DeliveryRecord redriven(@Nullable DeliveryRecord letter) {
+        return new DeliveryRecord(
+                Status.READY, 0, 0, NO_DEADLINE, null, true, null, letter == null ? 0 : letter.orderingKey);
     }
 
     /** Whether the element is simply ready for its first delivery, and needs no record. */
     public boolean isTrivial() {
-        return status == Status.READY && attempts == 0 && !ttlExempt && deadLetter == null;
+        return status == Status.READY && attempts == 0 && !ttlExempt && deadLetter == null && orderingKey == 0;
+    }
+
+    /** The record of an element that has not been delivered. */
+    public static DeliveryRecord offered(long now, long delayNanos) {
+        return delayNanos == 0
+                ? new DeliveryRecord(Status.READY, 0, 0, NO_DEADLINE, null, false, null, 0)
+                : delayed(Deadlines.roundUp(now + delayNanos));
+    }
+
+    public DeliveryRecord withOrderingKey(long key) {
+        return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, deadLetter, key);
+    }
+
+    DeliveryRecord waiting(Status changed, long until) {
+        return new DeliveryRecord(changed, attempts, 0, until, node, ttlExempt, deadLetter, orderingKey);
+    }
+
+    /** A dead letter keeps its key for a later retry, but blocks nothing. */
+    boolean isOrdered() {
+        return orderingKey != 0 && deadLetter == null;
+    }
+
+    /** When log time changes its status. Only its predecessor can end the wait of a blocked element. */
+    long dueTime() {
+        return status == Status.BLOCKED ? NO_DEADLINE : deadline;
     }
 }

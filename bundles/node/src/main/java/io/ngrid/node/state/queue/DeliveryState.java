@@ -27,26 +27,30 @@ public record DeliveryState(
         long expiredBelow,
         OfferTimes offerTimes,
         ElementSizes sizes,
-        boolean paused) {
+        boolean paused,
+        OrderingKeys ordering,
+        DedupKeys dedup) {
     /**
      * Counts of the elements that are not ready.
      *
      * @param inFlight leased to a consumer
      * @param delayed offered with a delay
      * @param returned waiting for a retry after a nack
+     * @param blocked waiting for another element with their ordering key
      */
-    public record Held(int inFlight, int delayed, int returned) {
-        public static final Held NONE = new Held(0, 0, 0);
+    public record Held(int inFlight, int delayed, int returned, int blocked) {
+        public static final Held NONE = new Held(0, 0, 0, 0);
 
         public int all() {
-            return inFlight + delayed + returned;
+            return inFlight + delayed + returned + blocked;
         }
 
         private Held moved(@Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
             return new Held(
                     inFlight + difference(Status.IN_FLIGHT, before, after),
                     delayed + difference(Status.DELAYED, before, after),
-                    returned + difference(Status.RETURNED, before, after));
+                    returned + difference(Status.RETURNED, before, after),
+                    blocked + difference(Status.BLOCKED, before, after));
         }
 
         private static int difference(Status status, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
@@ -69,10 +73,19 @@ public record DeliveryState(
 
     /** Records are aggregated by their earliest deadline. */
     private static final SequenceTree<DeliveryRecord> NO_RECORDS =
-            SequenceTree.empty(SequenceTree.Aggregator.min(DeliveryRecord::deadline));
+            SequenceTree.empty(SequenceTree.Aggregator.min(DeliveryRecord::dueTime));
 
     public static final DeliveryState NONE = new DeliveryState(
-            SequenceSet.NONE, NO_RECORDS, Held.NONE, Totals.NONE, 0, OfferTimes.NONE, ElementSizes.NONE, false);
+            SequenceSet.NONE,
+            NO_RECORDS,
+            Held.NONE,
+            Totals.NONE,
+            0,
+            OfferTimes.NONE,
+            ElementSizes.NONE,
+            false,
+            OrderingKeys.NONE,
+            DedupKeys.NONE);
 
     /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
@@ -90,7 +103,7 @@ public record DeliveryState(
         while (node != null && node.aggregate <= time) {
             if (records.aggregate(node.left) <= time) {
                 node = node.left;
-            } else if (node.value.deadline() <= time) {
+            } else if (node.value.dueTime() <= time) {
                 return node;
             } else {
                 node = node.right;
@@ -114,13 +127,16 @@ public record DeliveryState(
                 expiredBelow,
                 offerTimes,
                 sizes,
-                paused);
+                paused,
+                ordering.changed(sequence, before, record),
+                dedup);
     }
 
     public DeliveryState withEarly(SequenceSet changed) {
         return changed == early
                 ? this
-                : new DeliveryState(changed, records, held, totals, expiredBelow, offerTimes, sizes, paused);
+                : new DeliveryState(
+                        changed, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup);
     }
 
     /** Counts a receive that returned elements. */
@@ -135,19 +151,21 @@ public record DeliveryState(
     }
 
     private DeliveryState with(Totals changed) {
-        return new DeliveryState(early, records, held, changed, expiredBelow, offerTimes, sizes, paused);
+        return new DeliveryState(
+                early, records, held, changed, expiredBelow, offerTimes, sizes, paused, ordering, dedup);
     }
 
     public DeliveryState expiredBelow(long sequence) {
-        return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes, paused);
+        return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes, paused, ordering, dedup);
     }
 
     DeliveryState with(OfferTimes changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, changed, sizes, paused);
+        return new DeliveryState(early, records, held, totals, expiredBelow, changed, sizes, paused, ordering, dedup);
     }
 
     public DeliveryState with(ElementSizes changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, changed, paused);
+        return new DeliveryState(
+                early, records, held, totals, expiredBelow, offerTimes, changed, paused, ordering, dedup);
     }
 
     public DeliveryState withoutSizes(long first, long count) {
@@ -164,10 +182,22 @@ public record DeliveryState(
                 expiredBelow,
                 OfferTimes.NONE,
                 ElementSizes.NONE,
-                paused);
+                paused,
+                OrderingKeys.NONE,
+                dedup);
     }
 
     public DeliveryState paused(boolean changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, changed);
+        return new DeliveryState(
+                early, records, held, totals, expiredBelow, offerTimes, sizes, changed, ordering, dedup);
+    }
+
+    public DeliveryState with(DedupKeys changed) {
+        return new DeliveryState(
+                early, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, changed);
+    }
+
+    DeliveryState with(OrderingKeys changed) {
+        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, paused, changed, dedup);
     }
 }

@@ -9,6 +9,7 @@ import io.ngrid.node.command.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,7 +133,7 @@ public record QueueState(
 
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
-        long end = deliveries.earliestDeadline();
+        long end = Math.min(deliveries.earliestDeadline(), dedupDeadline());
         if (settings.deliveries().elementTtl() == null) {
             return end;
         }
@@ -338,5 +339,51 @@ public record QueueState(
     @FunctionalInterface
     public interface RangeConsumer {
         void accept(long first, long last);
+    }
+
+    // ---- keys
+
+    /** The log time at which the oldest deduplication key expires. */
+    public long dedupDeadline() {
+        return deliveries.dedup().size() == 0
+                ? DeliveryRecord.NO_DEADLINE
+                : deliveries
+                        .dedup()
+                        .deadline(Objects.requireNonNullElse(
+                                        settings.deliveries().dedupWindow(), DeliverySettings.DEFAULT_DEDUP_WINDOW)
+                                .toNanos());
+    }
+
+    /** Adds an element at a sequence that the queue has already used. It is blocked if its ordering key is in use [Q27]. */
+    public QueueState insert(long sequence, DeliveryRecord record) {
+        if (record.isOrdered() && deliveries.ordering().keys().containsKey(record.orderingKey())) {
+            return with(deliveries.with(sequence, record.waiting(DeliveryRecord.Status.BLOCKED, record.deadline())));
+        }
+        return record.status() == DeliveryRecord.Status.READY
+                ? ready(sequence, record)
+                : with(deliveries.with(sequence, record));
+    }
+
+    /** Activates the next element of each ordering key whose active element has left the queue [Q27]. */
+    public QueueState unblock(long now) {
+        if (deliveries.ordering().released().isEmpty()) {
+            return this;
+        }
+        QueueState after = with(deliveries.with(deliveries.ordering().withoutReleased()));
+        for (long key : deliveries.ordering().released()) {
+            long sequence = after.deliveries.ordering().successor(key);
+            DeliveryRecord record = after.deliveries.records().get(sequence);
+            if (record != null) {
+                long due = record.deadline() == DeliveryRecord.NO_DEADLINE ? now : Math.max(now, record.deadline());
+                // The expiry scan has passed over blocked elements, so an expired one is left to the processing of
+                // deadlines.
+                boolean waits = due > now || (!record.ttlExempt() && expiry(sequence) <= now);
+                after = waits
+                        ? after.with(
+                                after.deliveries.with(sequence, record.waiting(DeliveryRecord.Status.DELAYED, due)))
+                        : after.ready(sequence, record.ready(record.attempts()));
+            }
+        }
+        return after;
     }
 }

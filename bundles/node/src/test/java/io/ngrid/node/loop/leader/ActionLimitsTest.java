@@ -29,6 +29,7 @@ import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -174,7 +175,7 @@ class ActionLimitsTest {
         /** Sets only the counter, because two million real elements for each cell of the table would take minutes. */
         Cluster holding(long held) {
             GridState real = script.state();
-            ExpiryIndex expiries = new ExpiryIndex(real.expiry().deadlines(), 0, 0, held);
+            ExpiryIndex expiries = new ExpiryIndex(real.expiry().deadlines(), 0, 0, held, 0, 0);
             script.requests.applied(
                     new GridState(
                             real.appliedIndex(),
@@ -190,6 +191,7 @@ class ActionLimitsTest {
                             real.used(),
                             expiries,
                             real.producers(),
+                            Locks.NONE,
                             real.hash()),
                     List.of(),
                     script.now);

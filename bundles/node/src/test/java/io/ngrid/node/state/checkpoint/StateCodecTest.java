@@ -15,6 +15,7 @@ import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.TestGrid;
 import io.ngrid.node.state.Tombstones;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapHistory;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
@@ -87,6 +88,7 @@ public class StateCodecTest {
                 state.used(),
                 state.expiry(),
                 state.producers(),
+                Locks.NONE,
                 state.hash());
         assertThat(write(same)).isEqualTo(write(state));
     }
@@ -205,6 +207,7 @@ public class StateCodecTest {
                 samples.below(2) == 0,
                 ExpiryIndex.EMPTY,
                 Producers.NONE,
+                Locks.NONE,
                 samples.number());
     }
 

@@ -1,0 +1,153 @@
+package io.ngrid.api;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of an {@linkplain DistributedQueue#offer(Object, OfferOptions) offer}. Immutable; start from {@link #NONE}:
+ *
+ * <pre>{@code
+ * queue.offer(order, OfferOptions.NONE.withDeduplicationKey(order.id()).withOrderingKey(order.account()));
+ * }</pre>
+ *
+ * @since 1.4
+ */
+public final class OfferOptions {
+    /** The maximum length of an ordering key. */
+    public static final int MAX_ORDERING_KEY = 256;
+
+    /** The maximum number of headers. */
+    public static final int MAX_HEADERS = 16;
+
+    /** The maximum total length of the names and values of the headers. */
+    public static final int MAX_HEADER_LENGTH = 4_096;
+
+    /** No options. */
+    public static final OfferOptions NONE = new OfferOptions(null, null, Map.of(), Duration.ZERO);
+
+    private final @Nullable String deduplicationKey;
+    private final @Nullable String orderingKey;
+    private final Map<String, String> headers;
+    private final Duration delay;
+
+    private OfferOptions(
+            @Nullable String deduplicationKey,
+            @Nullable String orderingKey,
+            Map<String, String> headers,
+            Duration delay) {
+        this.deduplicationKey = deduplicationKey;
+        this.orderingKey = orderingKey;
+        this.headers = headers;
+        this.delay = delay;
+    }
+
+    /**
+     * Makes the offer a duplicate if the queue has added an element with this key within its {@code dedup.window}.
+     *
+     * @param key any string; the cluster stores a 128-bit digest of it
+     * @return the changed options
+     */
+    public OfferOptions withDeduplicationKey(String key) {
+        return new OfferOptions(Objects.requireNonNull(key, "key"), orderingKey, headers, delay);
+    }
+
+    /**
+     * Delivers the element only after all earlier elements with this key have left the queue.
+     *
+     * @param key 1 to {@value #MAX_ORDERING_KEY} characters
+     * @return the changed options
+     */
+    public OfferOptions withOrderingKey(String key) {
+        if (key.isEmpty() || key.length() > MAX_ORDERING_KEY) {
+            throw new IllegalArgumentException(
+                    "an ordering key of " + key.length() + " characters is not allowed: 1 to " + MAX_ORDERING_KEY);
+        }
+        return new OfferOptions(deduplicationKey, wellFormed(key), headers, delay);
+    }
+
+    /**
+     * Adds or replaces a header. An element can have {@value #MAX_HEADERS} headers with {@value #MAX_HEADER_LENGTH} characters in total.
+     *
+     * @param name the name; not empty
+     * @param value the value
+     * @return the changed options
+     */
+    public OfferOptions withHeader(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(headers);
+        more.put(wellFormed(name), wellFormed(value));
+        long length = more.entrySet().stream()
+                .mapToLong(header ->
+                        (long) header.getKey().length() + header.getValue().length())
+                .sum();
+        if (name.isEmpty() || more.size() > MAX_HEADERS || length > MAX_HEADER_LENGTH) {
+            throw new IllegalArgumentException(
+                    "header '" + Printable.value(name) + "' is not allowed: an element can have " + MAX_HEADERS
+                            + " named headers with " + MAX_HEADER_LENGTH + " characters in total");
+        }
+        return new OfferOptions(deduplicationKey, orderingKey, Collections.unmodifiableMap(more), delay);
+    }
+
+    /**
+     * Makes the element available only after a delay.
+     *
+     * @param time zero to {@link Delivery#MAX_DELAY}
+     * @return the changed options
+     */
+    public OfferOptions withDelay(Duration time) {
+        if (time.isNegative() || time.compareTo(Delivery.MAX_DELAY) > 0) {
+            throw new IllegalArgumentException("a delay of " + time + " is not allowed: 0 to 366 days");
+        }
+        return new OfferOptions(deduplicationKey, orderingKey, headers, time);
+    }
+
+    /**
+     * Returns the deduplication key.
+     *
+     * @return the key, if any
+     */
+    public Optional<String> deduplicationKey() {
+        return Optional.ofNullable(deduplicationKey);
+    }
+
+    /**
+     * Returns the ordering key.
+     *
+     * @return the key, if any
+     */
+    public Optional<String> orderingKey() {
+        return Optional.ofNullable(orderingKey);
+    }
+
+    /**
+     * Returns the headers.
+     *
+     * @return an unmodifiable map, in the order of addition
+     */
+    public Map<String, String> headers() {
+        return headers;
+    }
+
+    /**
+     * Returns the delay.
+     *
+     * @return the delay, or zero
+     */
+    public Duration delay() {
+        return delay;
+    }
+
+    /** UTF-8 cannot store an unpaired surrogate, so different keys could otherwise become equal. */
+    private static String wellFormed(String text) {
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
+                throw new IllegalArgumentException("'" + Printable.value(text) + "' contains an unpaired surrogate");
+            }
+        }
+        return text;
+    }
+}

@@ -1,0 +1,63 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.Expiry;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OfferResult;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.UUID;
+
+/** Converts the API's options to actions. */
+public final class OptionActions {
+    private OptionActions() {}
+
+    public static QueueAction.OfferWith offer(String queue, byte[] payload, OfferOptions options) {
+        byte[] body = Envelope.wrap(payload, options.orderingKey().orElse(null), options.headers());
+        if (body.length > Action.MAX_BYTES) {
+            throw new IllegalArgumentException("an element of " + body.length
+                    + " bytes with its ordering key and headers: one operation is limited to " + Action.MAX_BYTES
+                    + " bytes (8 MiB)");
+        }
+        return new QueueAction.OfferWith(
+                queue,
+                body,
+                options.deduplicationKey().map(OptionActions::digest).orElse(null),
+                DurationLimits.delay(options.delay()));
+    }
+
+    public static OfferResult result(GridClient.WriteResult response) {
+        Result.Offered offered = Failures.expect(Result.Offered.class, response);
+        OfferResult.Status status = switch (offered.verdict()) {
+            case DONE -> OfferResult.Status.ADDED;
+            case DUPLICATE -> OfferResult.Status.DUPLICATE;
+            case FULL -> OfferResult.Status.FULL;
+            default -> throw new IllegalStateException("an offer returned " + offered);
+        };
+        return new OfferResult(status, offered.sequence());
+    }
+
+    public static MapAction.PutWithExpiry put(MapAction.Put put, Expiry expiry) {
+        Duration ttl = expiry.ttl();
+        return new MapAction.PutWithExpiry(put, ttl == null ? 0 : DurationLimits.ttl(ttl), expiry.keepExisting());
+    }
+
+    /** The first 128 bits of the SHA-256 of the key's UTF-16 code units, which represent any string. Digests are stored, so this must not change. */
+    static UUID digest(String key) {
+        ByteBuffer units = ByteBuffer.allocate(2 * key.length());
+        units.asCharBuffer().put(key);
+        try {
+            ByteBuffer hash =
+                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(units.array()));
+            return new UUID(hash.getLong(), hash.getLong());
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK provides SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.ngrid.node.command;
+
+import io.ngrid.node.command.ActionCodec.Opcode;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+
+/** Actions on named locks [Q29]. A lock exists only while it is held, because all locks share one sequence of tokens. */
+public sealed interface LockAction extends Action {
+    long MIN_LEASE_NANOS = 1_000_000_000L;
+    long MAX_LEASE_NANOS = DeliveryAction.MAX_LEASE_NANOS;
+
+    /** Leaves room for any number of further tokens. */
+    long MAX_TOKEN_FLOOR = 1L << 62;
+
+    /** Maximum length of a lock's name, and of the description of its owner. */
+    int MAX_TEXT = 256;
+
+    /**
+     * Acquires a lock that is free or expired. Returns {@link Result.Locked}.
+     *
+     * @param holder identifies the caller, so that a repeated call returns the same token and renews the lease
+     * @param owner describes the caller to operators
+     */
+    record Acquire(String lock, UUID holder, String owner, long leaseNanos) implements LockAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.ACQUIRE_LOCK;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(lock);
+            out.uuid(holder);
+            out.string(owner);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.locks().execute(this);
+        }
+    }
+
+    /** Extends a lease to the given time from now. Returns {@link Result.Flag}: false if the token no longer holds the lock. */
+    record Renew(String lock, long token, long leaseNanos) implements LockAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RENEW_LOCK;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(lock);
+            out.varint(token);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.locks().execute(this);
+        }
+    }
+
+    /** Releases a lock. Returns {@link Result.Flag}: false if the token no longer held it. */
+    record Release(String lock, long token) implements LockAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RELEASE_LOCK;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(lock);
+            out.varint(token);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.locks().execute(this);
+        }
+    }
+
+    /** The condition of an atomic step that a token holds a lock. Returns {@link Result.Flag}. */
+    record Check(String lock, long token) implements LockAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.CHECK_LOCK;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(lock);
+            out.varint(token);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.locks().execute(this);
+        }
+    }
+
+    /** Makes all later tokens greater than a floor. Returns the last token as a {@link Result.Count}. */
+    record RaiseTokens(long floor) implements LockAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RAISE_TOKENS;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.varint(floor);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.locks().execute(this);
+        }
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(Acquire action);
+
+        Result execute(Renew action);
+
+        Result execute(Release action);
+
+        Result execute(Check action);
+
+        Result execute(RaiseTokens action);
+    }
+}

@@ -1,0 +1,123 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedKey;
+import io.ngrid.node.state.queue.DedupKeys;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Executes offers with deduplication keys [Q26] and ordering keys [Q27]. */
+record KeyedOffers(Execution execution, QueueExecution queues, long now) {
+    /** The limit on deduplication keys, and separately on elements with an ordering key, in all queues together. */
+    static final int MAX_KEYS = 2_000_000;
+
+    /** Part of the state hash. */
+    private static final int KEYS_EXPIRED = 8;
+
+    private static final Result FULL = new Result.Offered(Result.Verdict.FULL, 0);
+
+    Result offer(QueueAction.OfferWith action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        if (queue.origin() != null) {
+            return QueueExecution.rejectOffer(queue);
+        }
+        UUID key = action.dedupKey();
+        DedupKeys.Entry earlier =
+                key == null ? null : queue.deliveries().dedup().get(key);
+        if (earlier != null) {
+            return new Result.Offered(Result.Verdict.DUPLICATE, earlier.sequence());
+        }
+        long orderingKey = execution.orderingKey(action.body());
+        Result rejection = action.delayNanos() == 0 ? null : QueueExecution.checkDelay(queue, action.delayNanos());
+        rejection = rejection != null ? rejection : checkDedup(key == null ? 0 : 1);
+        rejection = rejection != null ? rejection : checkOrdered(orderingKey == 0 ? 0 : 1);
+        if (rejection != null) {
+            return rejection;
+        }
+        QueueState withSpace = queues.withRoom(queue, 1, action.body().length);
+        if (withSpace == null) {
+            return FULL;
+        }
+        long sequence = withSpace.tail();
+        DeliveryRecord record = DeliveryRecord.offered(now, action.delayNanos()).withOrderingKey(orderingKey);
+        QueueState after = withSpace.stamped(now);
+        after = (record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record))
+                .withSize(sequence, action.body().length);
+        if (key != null) {
+            after = after.with(
+                    after.deliveries().with(after.deliveries().dedup().with(key, sequence, now)));
+        }
+        execution.put(new BodyChange.Put(queue.created(), sequence, action.body()));
+        execution.store(queue, after);
+        return new Result.Offered(Result.Verdict.DONE, sequence);
+    }
+
+    boolean isDuplicate(QueueAction.OfferWith action) {
+        QueueState queue = execution.queue(action.queue());
+        UUID key = action.dedupKey();
+        return queue != null && key != null && queue.deliveries().dedup().get(key) != null;
+    }
+
+    /** Restored elements have new sequences, so their keys get sequence 0. */
+    Result restore(RestoreAction.AddKeys action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        if (queue.origin() != null) {
+            return QueueExecution.rejectOffer(queue);
+        }
+        DedupKeys keys = queue.deliveries().dedup();
+        for (SavedKey key : action.keys()) {
+            keys = keys.get(key.digest()) != null ? keys : keys.with(key.digest(), 0, now - key.ageNanos());
+        }
+        Result rejection = checkDedup(keys.size() - queue.deliveries().dedup().size());
+        if (rejection != null) {
+            return rejection;
+        }
+        execution.markUsed();
+        execution.store(queue, queue.with(queue.deliveries().with(keys)));
+        return new Result.Done();
+    }
+
+    /** Forgets up to {@code limit} keys whose window has ended, and returns their number. */
+    static int expire(Execution execution, QueueState queue, int limit) {
+        QueueState after = queue;
+        int count = 0;
+        while (count < limit && after.dedupDeadline() <= execution.now()) {
+            after = after.with(
+                    after.deliveries().with(after.deliveries().dedup().withoutOldest()));
+            count++;
+        }
+        execution.store(queue, after);
+        execution.transitions(queue.created(), count, KEYS_EXPIRED);
+        return count;
+    }
+
+    private @Nullable Result checkDedup(long more) {
+        return more == 0 || execution.expiry().dedupKeys() + more <= MAX_KEYS
+                ? null
+                : Execution.rejected(
+                        Result.Reason.TOO_MANY,
+                        "the cluster remembers " + execution.expiry().dedupKeys()
+                                + " deduplication keys, and the limit is " + MAX_KEYS
+                                + ". Wait until some expire, or shorten dedup.window");
+    }
+
+    @Nullable
+    Result checkOrdered(long more) {
+        return more == 0 || execution.expiry().ordered() + more <= MAX_KEYS
+                ? null
+                : Execution.rejected(
+                        Result.Reason.TOO_MANY,
+                        execution.expiry().ordered() + " elements have an ordering key, and the limit is " + MAX_KEYS
+                                + ". Consume some first");
+    }
+}

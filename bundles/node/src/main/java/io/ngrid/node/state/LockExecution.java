@@ -1,0 +1,107 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.lock.LockState;
+import io.ngrid.node.state.lock.Locks;
+import org.jspecify.annotations.Nullable;
+
+/** Executes the actions on locks [Q29]. */
+final class LockExecution implements LockAction.Handler {
+    private final Execution execution;
+    private final long now;
+
+    LockExecution(Execution execution, long now) {
+        this.execution = execution;
+        this.now = now;
+    }
+
+    @Override
+    public Result execute(LockAction.Acquire action) {
+        if (!isValidLease(action.leaseNanos())
+                || action.lock().length() > LockAction.MAX_TEXT
+                || action.owner().length() > LockAction.MAX_TEXT) {
+            return Execution.invalid(
+                    "a lock with a lease of " + action.leaseNanos() + " ns, or with a name or owner that is too long");
+        }
+        Locks locks = execution.heldLocks();
+        LockState current = locks.get(action.lock());
+        if (current != null && !isExpired(current)) {
+            if (!current.holder().equals(action.holder())) {
+                return new Result.Locked(
+                        0, Math.max(current.deadline(), execution.expiry().graceEnd()) - now);
+            }
+            execution.store(locks.with(action.lock(), current.extended(now + action.leaseNanos())));
+            return new Result.Locked(current.token(), action.leaseNanos());
+        }
+        if (current == null && locks.byName().size() >= Locks.MAX_LOCKS) {
+            locks = new Locks(locks.byName().filterValues(lock -> !isExpired(lock)), locks.lastToken());
+            if (locks.byName().size() >= Locks.MAX_LOCKS) {
+                return Execution.rejected(
+                        Result.Reason.TOO_MANY,
+                        Locks.MAX_LOCKS + " locks are held, which is the limit; release one first");
+            }
+        }
+        long token = locks.lastToken() + 1;
+        execution.markUsed();
+        execution.store(locks.with(
+                action.lock(),
+                new LockState(
+                        token,
+                        action.holder(),
+                        execution.caller(),
+                        action.owner(),
+                        action.leaseNanos(),
+                        now + action.leaseNanos())));
+        return new Result.Locked(token, action.leaseNanos());
+    }
+
+    @Override
+    public Result execute(LockAction.Renew action) {
+        if (!isValidLease(action.leaseNanos())) {
+            return Execution.invalid("a lease of " + action.leaseNanos() + " ns");
+        }
+        LockState lock = held(action.lock(), action.token());
+        if (lock != null) {
+            execution.store(execution.heldLocks().with(action.lock(), lock.extended(now + action.leaseNanos())));
+        }
+        return new Result.Flag(lock != null);
+    }
+
+    @Override
+    public Result execute(LockAction.Release action) {
+        LockState lock = held(action.lock(), action.token());
+        if (lock != null) {
+            execution.store(execution.heldLocks().without(action.lock()));
+        }
+        return new Result.Flag(lock != null);
+    }
+
+    @Override
+    public Result execute(LockAction.Check action) {
+        return new Result.Flag(held(action.lock(), action.token()) != null);
+    }
+
+    @Override
+    public Result execute(LockAction.RaiseTokens action) {
+        if (action.floor() < 0 || action.floor() > LockAction.MAX_TOKEN_FLOOR) {
+            return Execution.invalid("a token floor of " + action.floor());
+        }
+        execution.markUsed();
+        execution.store(execution.heldLocks().raised(action.floor()));
+        return new Result.Count(execution.heldLocks().lastToken());
+    }
+
+    private @Nullable LockState held(String name, long token) {
+        LockState lock = execution.heldLocks().get(name);
+        return lock != null && lock.token() == token && !isExpired(lock) ? lock : null;
+    }
+
+    private boolean isExpired(LockState lock) {
+        return execution.expiry().isExpired(lock.deadline(), now);
+    }
+
+    private static boolean isValidLease(long nanos) {
+        return nanos >= LockAction.MIN_LEASE_NANOS && nanos <= LockAction.MAX_LEASE_NANOS;
+    }
+}

@@ -1,0 +1,46 @@
+package io.ngrid.node.state.checkpoint;
+
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.state.lock.LockState;
+import io.ngrid.node.state.lock.Locks;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/** Binary encoding of the locks, one block of {@link StateCodec} each. */
+final class LockCodec {
+    private LockCodec() {}
+
+    static void write(DataOutput out, Locks locks) throws IOException {
+        for (var named : locks.byName()) {
+            LockState lock = named._2;
+            StateCodec.writeBlock(out, block -> {
+                block.string(named._1);
+                block.varint(lock.token());
+                block.uuid(lock.holder());
+                block.string(lock.node());
+                block.string(lock.owner());
+                block.varint(lock.leaseNanos());
+                block.varint(lock.deadline());
+            });
+        }
+    }
+
+    static Locks read(DataInput in, long count, long lastToken) throws IOException {
+        Locks locks = Locks.NONE.raised(lastToken);
+        for (long i = 0; i < count; i++) {
+            ByteReader block = StateCodec.block(in);
+            locks = locks.with(
+                    block.string(),
+                    new LockState(
+                            block.varint(),
+                            block.uuid(),
+                            block.string(),
+                            block.string(),
+                            block.varint(),
+                            block.varint()));
+            block.end();
+        }
+        return locks;
+    }
+}
