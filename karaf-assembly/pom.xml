@@ -61,6 +61,10 @@
         <targetPath>bin</targetPath>
       </resource>
       <resource>
+        <directory>../bundles/metrics/src/main/prometheus</directory>
+        <targetPath>deployment</targetPath>
+      </resource>
+      <resource>
         <directory>src/main/karaf</directory>
         <targetPath>${project.build.directory}/karaf</targetPath>
         <filtering>true</filtering>

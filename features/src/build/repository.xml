@@ -46,6 +46,9 @@
       <patternset includes="repository/io/ngrid/ngrid-features/*/ngrid-features-*"/>
     </unzip>
 
+    <copy file="${root}/bundles/metrics/src/main/prometheus/ngrid-alerts.yaml"
+          tofile="${repository}/io/ngrid/ngrid-metrics/${project.version}/ngrid-metrics-${project.version}-alerts.yaml"/>
+
     <checksum algorithm="SHA-1" fileext=".sha1">
       <fileset dir="${repository}"/>
     </checksum>

@@ -1,0 +1,92 @@
+package io.ngrid.metrics;
+
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.NodeStatus.MapView;
+import io.ngrid.spi.view.NodeStatus.QueueView;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The metrics of queues and maps. Dead-letter queues appear only as the state {@code dead} of their source. */
+final class DataMetrics {
+    private record Elements(String queue, String state, long count) {}
+
+    private DataMetrics() {}
+
+    static void collect(Monitoring monitoring, NodeStatus status, Families out) {
+        List<QueueSummary> queues = monitoring.queues().stream()
+                .filter(queue -> queue.source().isEmpty())
+                .toList();
+        queueGauges(queues, out);
+        Set<String> names = queues.stream().map(QueueSummary::name).collect(Collectors.toSet());
+        queueCounters(
+                status.queues().stream()
+                        .filter(queue -> names.contains(queue.name()))
+                        .toList(),
+                out);
+        maps(status, out);
+    }
+
+    private static void queueGauges(List<QueueSummary> all, Families out) {
+        List<Elements> elements = all.stream()
+                .flatMap(queue -> Stream.of(
+                        new Elements(queue.name(), "ready", queue.ready()),
+                        new Elements(queue.name(), "delayed", queue.delayed()),
+                        new Elements(queue.name(), "in_flight", queue.inFlight()),
+                        new Elements(queue.name(), "dead", queue.dead())))
+                .toList();
+        out.each(elements, each -> Labels.of("queue", each.queue(), "state", each.state()))
+                .gauge("queue_elements", "Elements in the queue, by state.", Elements::count);
+        Function<QueueSummary, Labels> name = queue -> Labels.of("queue", queue.name());
+        Families.Series<QueueSummary> queues = out.each(all, name);
+        queues.gauge("queue_oldest_age_seconds", "Age of the oldest element.", queue -> queue.oldestMillis() / 1e3);
+        queues.gauge(
+                "queue_consumers", "Bundles on all connected nodes that consume the queue.", QueueSummary::consumers);
+        queues.gauge("queue_paused", "Whether consumption is paused.", queue -> queue.paused() ? 1 : 0);
+        out.each(all.stream().filter(queue -> queue.capacity() >= 0).toList(), name)
+                .gauge("queue_capacity_elements", "The capacity of a bounded queue.", QueueSummary::capacity);
+    }
+
+    private static void queueCounters(List<QueueView> all, Families out) {
+        Families.Series<QueueView> queues = out.each(all, queue -> Labels.of("queue", queue.name()));
+        queues.counter("queue_offered", "Elements offered.", QueueView::offered);
+        queues.counter("queue_polled", "Elements removed by a poll.", QueueView::polled);
+        queues.counter(
+                "queue_acknowledged",
+                "Deliveries acknowledged.",
+                queue -> queue.deliveries().acked());
+        queues.counter(
+                "queue_redelivered",
+                "Repeated deliveries.",
+                queue -> queue.deliveries().redelivered());
+        queues.counter(
+                "queue_expired",
+                "Elements whose time to live ended.",
+                queue -> queue.deliveries().expired());
+        queues.counter(
+                "queue_dropped",
+                "Elements purged, or dropped for newer ones.",
+                queue -> queue.deliveries().dropped());
+    }
+
+    private static void maps(NodeStatus status, Families out) {
+        Families.Series<MapView> maps = out.each(status.maps(), map -> Labels.of("map", map.name()));
+        maps.gauge("map_entries", "Entries in the map.", MapView::size);
+        maps.gauge("map_size_bytes", "Size of the map's keys and values.", MapView::bytes);
+        maps.counter("map_puts", "Entries written.", MapView::puts);
+        maps.counter("map_removes", "Entries removed.", MapView::removes);
+        out.gauge(
+                "maps_memory_bytes",
+                "Memory used by all maps.",
+                status.applied().mapsBytes());
+        out.gauge(
+                "maps_memory_limit_bytes",
+                "The limit on the memory of all maps.",
+                status.applied().mapsMaxBytes());
+    }
+}

@@ -1,0 +1,92 @@
+package io.ngrid.metrics;
+
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.Monitoring;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Semaphore;
+import java.util.zip.GZIPOutputStream;
+import javax.servlet.Servlet;
+import javax.servlet.http.HttpServlet;
+import javax.servlet.http.HttpServletRequest;
+import javax.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+
+/** Serves the three endpoints, also while the node is starting, being upgraded or misconfigured. */
+@Component(service = Servlet.class, property = "osgi.http.whiteboard.servlet.pattern=/ngrid-metrics/*")
+public final class MetricsServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+
+    /** A scrape holds all series in the node's heap, and anyone who reaches the port can ask for one. */
+    static final int MAX_SCRAPES = 4;
+
+    private final transient Semaphore scrapes = new Semaphore(MAX_SCRAPES);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    transient volatile @Nullable Management management;
+
+    @Override
+    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.setHeader("Cache-Control", "no-store");
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")) {
+            response.setHeader("Allow", "GET, HEAD");
+            send(response, HttpServletResponse.SC_METHOD_NOT_ALLOWED, "use GET\n");
+            return;
+        }
+        Management current = management;
+        Monitoring monitoring = current == null ? null : current.monitoring();
+        switch (String.valueOf(request.getPathInfo())) {
+            case "/metrics" -> scrape(monitoring, request, response);
+            case "/live" -> send(response, Probe.live(monitoring));
+            case "/ready" -> send(response, Probe.ready(monitoring));
+            default ->
+                send(
+                        response,
+                        HttpServletResponse.SC_NOT_FOUND,
+                        "use /ngrid-metrics/metrics, /ngrid-metrics/live or /ngrid-metrics/ready\n");
+        }
+    }
+
+    private void scrape(@Nullable Monitoring monitoring, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        if (!scrapes.tryAcquire()) {
+            send(
+                    response,
+                    HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+                    MAX_SCRAPES + " scrapes are in progress; try again later\n");
+            return;
+        }
+        try {
+            response.setContentType(Exposition.CONTENT_TYPE);
+            String encodings = request.getHeader("Accept-Encoding");
+            boolean compress = encodings != null && encodings.contains("gzip");
+            if (compress) {
+                response.setHeader("Content-Encoding", "gzip");
+            }
+            OutputStream out = compress ? new GZIPOutputStream(response.getOutputStream()) : response.getOutputStream();
+            Exposition.write(monitoring, out);
+            // Not after a failure: closing would send the incomplete output as a successful scrape.
+            out.close();
+        } finally {
+            scrapes.release();
+        }
+    }
+
+    private static void send(HttpServletResponse response, Probe probe) throws IOException {
+        send(
+                response,
+                probe.passes() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+                probe.text());
+    }
+
+    private static void send(HttpServletResponse response, int status, String text) throws IOException {
+        response.setStatus(status);
+        response.setContentType("text/plain; charset=utf-8");
+        response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,197 @@
+# Alert rules for Prometheus. Scrape all nodes of a cluster in one job whose name contains "ngrid". See docs/metrics.md.
+groups:
+  - name: ngrid-nodes
+    rules:
+      - alert: NGridTargetDown
+        expr: up{job=~".*ngrid.*"} == 0
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot be scraped."
+          description: Check that its process runs and that its HTTP port is reachable.
+
+      - alert: NGridNodeNotRunning
+        expr: ngrid_node_running == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} runs Karaf but no node."
+          description: Its log names the configuration or resource that prevents the start.
+
+      - alert: NGridNodeOutOfService
+        expr: ngrid_node_state{state=~"degraded|refused"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} is {{ $labels.state }}."
+          description: A restart alone does not help. Run ngrid:status on it for the reason.
+
+      - alert: NGridNoLeader
+        expr: max by (job) (ngrid_has_leader) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} has no leader."
+          description: Calls fail. Start or reconnect the missing nodes.
+
+      - alert: NGridWritesRefused
+        expr: max by (job) (ngrid_writes_allowed) == 0 and max by (job) (ngrid_has_leader) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} refuses writes."
+          description: Free disk space, or start the missing nodes.
+
+      - alert: NGridVoterMissing
+        expr: max by (job) ((ngrid_voters - ngrid_voters_reachable) and ngrid_is_leader == 1) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} is missing {{ $value }} of its voters."
+          description: Start or replace them before another node fails. ngrid:status lists them.
+
+      - alert: NGridFrequentLeaderChanges
+        expr: max by (job) (increase(ngrid_leader_changes_total[15m])) > 6
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} changes its leader frequently."
+          description: Check the network, disks and garbage collection, or raise election.timeout.
+
+      - alert: NGridNodeLagging
+        expr: ngrid_lag_entries > 10000
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is far behind the leader."
+          description: Check its disk, network and CPU.
+
+      - alert: NGridSlowDisk
+        expr: histogram_quantile(0.9, rate(ngrid_fsync_duration_seconds_bucket[5m])) > 0.1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} needs more than 100 ms for one fsync in ten."
+          description: Check its disk for other load or faults. If it leads, transfer leadership.
+
+      - alert: NGridDiskLow
+        expr: ngrid_disk_free_bytes / ngrid_disk_size_bytes < 0.1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has less than a tenth of its disk free."
+          description: Free space, drain queues or enlarge the disk.
+
+      - alert: NGridDiskFull
+        expr: ngrid_disk_state{state="full"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has a full disk."
+          description: Free space; the node resumes by itself.
+
+      - alert: NGridCertificateExpiring
+        expr: ngrid_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires within 30 days."
+          description: Replace it; the node reloads it without a restart.
+
+      - alert: NGridCertificateExpiringSoon
+        expr: ngrid_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires within 7 days."
+          description: Replace it now; with an expired certificate the node cannot reconnect.
+
+      - alert: NGridFileRefused
+        expr: ngrid_refused_files > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has rejected a configuration file or certificate."
+          description: Correct it before the node restarts. ngrid:check names it.
+
+  # Every node holds every queue, so nodes are combined by max. A node that is not ready may have outdated figures.
+  - name: ngrid-data
+    rules:
+      - alert: NGridDeadLetters
+        expr: max by (job, queue) (ngrid_queue_elements{state="dead"} and on (job, instance) ngrid_ready == 1) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queue {{ $labels.queue }} has dead letters."
+          description: Read the reasons in the console and fix the cause; then retry or delete them.
+
+      - alert: NGridQueueWithoutConsumer
+        expr: |
+          max by (job, queue) (ngrid_queue_elements{state="ready"} and on (job, instance) ngrid_ready == 1) > 0
+          and max by (job, queue) (ngrid_queue_consumers) == 0
+          unless max by (job, queue) (ngrid_queue_paused and on (job, instance) ngrid_ready == 1) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queue {{ $labels.queue }} has ready elements and no consumer."
+          description: Start the bundle that consumes it, or delete the queue.
+
+      - alert: NGridQueueBacklogOld
+        expr: |
+          max by (job, queue) (ngrid_queue_oldest_age_seconds and on (job, instance) ngrid_ready == 1) > 900
+          and max by (job, queue) (ngrid_queue_elements{state="ready"} and on (job, instance) ngrid_ready == 1) > 0
+          and max by (job, queue) (ngrid_queue_consumers) > 0
+          unless max by (job, queue) (ngrid_queue_paused and on (job, instance) ngrid_ready == 1) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queue {{ $labels.queue }} has a backlog and an element older than 15 minutes."
+          description: Add consumers, or check the log of the node that holds its in-flight elements.
+
+      - alert: NGridQueuePaused
+        expr: max by (job, queue) (ngrid_queue_paused and on (job, instance) ngrid_ready == 1) == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queue {{ $labels.queue }} has been paused for 30 minutes."
+          description: Resume it when its consumers may continue. The events show who paused it.
+
+      - alert: NGridQueueNearlyFull
+        expr: |
+          max by (job, queue) (
+            sum without (state) (ngrid_queue_elements{state!="dead"}) / ngrid_queue_capacity_elements
+            and on (job, instance) ngrid_ready == 1
+          ) >= 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queue {{ $labels.queue }} is at least 90 % full."
+          description: Add consumers or raise its capacity.
+
+      - alert: NGridMapsMemoryNearlyFull
+        expr: max by (job) (ngrid_maps_memory_bytes / ngrid_maps_memory_limit_bytes) >= 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The maps of {{ $labels.job }} use at least 90 % of their memory."
+          description: Remove entries, set a ttl, or raise maps.memory.max on all nodes.

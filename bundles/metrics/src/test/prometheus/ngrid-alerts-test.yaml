@@ -1,0 +1,394 @@
+# For promtool test rules. Each alert has a case in which it fires, and a similar one in which it does not.
+rule_files:
+  - ../../main/prometheus/ngrid-alerts.yaml
+
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ngrid",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridTargetDown
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a cannot be scraped.
+              description: Check that its process runs and that its HTTP port is reachable.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ngrid",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridTargetDown, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_node_running{job="ngrid",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridNodeNotRunning
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: critical}
+            exp_annotations:
+              summary: a runs Karaf but no node.
+              description: Its log names the configuration or resource that prevents the start.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_node_running{job="ngrid",instance="a"}', values: 0x2 1x37}
+    alert_rule_test:
+      - {alertname: NGridNodeNotRunning, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_node_state{job="ngrid",instance="a",state="degraded"}', values: 1x40}
+      - {series: 'ngrid_node_state{job="ngrid",instance="a",state="follower"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridNodeOutOfService
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, state: degraded, severity: critical}
+            exp_annotations:
+              summary: a is degraded.
+              description: A restart alone does not help. Run ngrid:status on it for the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_node_state{job="ngrid",instance="a",state="degraded"}', values: 0x40}
+      - {series: 'ngrid_node_state{job="ngrid",instance="a",state="follower"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridNodeOutOfService, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 0x40}
+      - {series: 'ngrid_has_leader{job="ngrid",instance="b"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridNoLeader
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, severity: critical}
+            exp_annotations:
+              summary: ngrid has no leader.
+              description: Calls fail. Start or reconnect the missing nodes.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 0x40}
+      - {series: 'ngrid_has_leader{job="ngrid",instance="b"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridNoLeader, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_writes_allowed{job="ngrid",instance="a"}', values: 0x40}
+      - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: NGridWritesRefused
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, severity: critical}
+            exp_annotations:
+              summary: ngrid refuses writes.
+              description: Free disk space, or start the missing nodes.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_writes_allowed{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridWritesRefused, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_voters{job="ngrid",instance="a"}', values: 3x40}
+      - {series: 'ngrid_voters_reachable{job="ngrid",instance="a"}', values: 2x40}
+      - {series: 'ngrid_is_leader{job="ngrid",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: NGridVoterMissing
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, severity: warning}
+            exp_annotations:
+              summary: ngrid is missing 1 of its voters.
+              description: Start or replace them before another node fails. ngrid:status lists them.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_voters{job="ngrid",instance="a"}', values: 3x40}
+      - {series: 'ngrid_voters_reachable{job="ngrid",instance="a"}', values: 3x40}
+      - {series: 'ngrid_is_leader{job="ngrid",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridVoterMissing, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_leader_changes_total{job="ngrid",instance="a"}', values: 0+1x40}
+    alert_rule_test:
+      - alertname: NGridFrequentLeaderChanges
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, severity: warning}
+            exp_annotations:
+              summary: ngrid changes its leader frequently.
+              description: Check the network, disks and garbage collection, or raise election.timeout.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_leader_changes_total{job="ngrid",instance="a"}', values: 0x20 3x19}
+    alert_rule_test:
+      - {alertname: NGridFrequentLeaderChanges, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_lag_entries{job="ngrid",instance="a"}', values: 20000x40}
+    alert_rule_test:
+      - alertname: NGridNodeLagging
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a is far behind the leader.
+              description: Check its disk, network and CPU.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_lag_entries{job="ngrid",instance="a"}', values: 20000x5 0x34}
+    alert_rule_test:
+      - {alertname: NGridNodeLagging, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_fsync_duration_seconds_bucket{job="ngrid",instance="a",le="0.1"}', values: 0+50x40}
+      - {series: 'ngrid_fsync_duration_seconds_bucket{job="ngrid",instance="a",le="0.25"}', values: 0+100x40}
+      - {series: 'ngrid_fsync_duration_seconds_bucket{job="ngrid",instance="a",le="+Inf"}', values: 0+100x40}
+    alert_rule_test:
+      - alertname: NGridSlowDisk
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a needs more than 100 ms for one fsync in ten.
+              description: Check its disk for other load or faults. If it leads, transfer leadership.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_fsync_duration_seconds_bucket{job="ngrid",instance="a",le="0.1"}', values: 0+99x40}
+      - {series: 'ngrid_fsync_duration_seconds_bucket{job="ngrid",instance="a",le="0.25"}', values: 0+100x40}
+      - {series: 'ngrid_fsync_duration_seconds_bucket{job="ngrid",instance="a",le="+Inf"}', values: 0+100x40}
+    alert_rule_test:
+      - {alertname: NGridSlowDisk, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_disk_free_bytes{job="ngrid",instance="a"}', values: 5x40}
+      - {series: 'ngrid_disk_size_bytes{job="ngrid",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - alertname: NGridDiskLow
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a has less than a tenth of its disk free.
+              description: Free space, drain queues or enlarge the disk.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_disk_free_bytes{job="ngrid",instance="a"}', values: 50x40}
+      - {series: 'ngrid_disk_size_bytes{job="ngrid",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - {alertname: NGridDiskLow, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_disk_state{job="ngrid",instance="a",state="full"}', values: 1x40}
+      - {series: 'ngrid_disk_state{job="ngrid",instance="a",state="fine"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridDiskFull
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, state: full, severity: critical}
+            exp_annotations:
+              summary: a has a full disk.
+              description: Free space; the node resumes by itself.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_disk_state{job="ngrid",instance="a",state="full"}', values: 0x40}
+      - {series: 'ngrid_disk_state{job="ngrid",instance="a",state="fine"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridDiskFull, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_certificate_expiry_timestamp_seconds{job="ngrid",instance="a"}', values: 2000000x40}
+    alert_rule_test:
+      - alertname: NGridCertificateExpiring
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: The certificate of a expires within 30 days.
+              description: Replace it; the node reloads it without a restart.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_certificate_expiry_timestamp_seconds{job="ngrid",instance="a"}', values: 3000000x40}
+    alert_rule_test:
+      - {alertname: NGridCertificateExpiring, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_certificate_expiry_timestamp_seconds{job="ngrid",instance="a"}', values: 500000x40}
+    alert_rule_test:
+      - alertname: NGridCertificateExpiringSoon
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: critical}
+            exp_annotations:
+              summary: The certificate of a expires within 7 days.
+              description: Replace it now; with an expired certificate the node cannot reconnect.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_certificate_expiry_timestamp_seconds{job="ngrid",instance="a"}', values: 2000000x40}
+    alert_rule_test:
+      - {alertname: NGridCertificateExpiringSoon, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_refused_files{job="ngrid",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: NGridFileRefused
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a has rejected a configuration file or certificate.
+              description: Correct it before the node restarts. ngrid:check names it.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_refused_files{job="ngrid",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: NGridFileRefused, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="dead"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="b",queue="orders",state="dead"}', values: 1x40}
+      - {series: 'ngrid_ready{job="ngrid",instance="b"}', values: 1x40}
+    alert_rule_test:
+      - alertname: NGridDeadLetters
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, queue: orders, severity: warning}
+            exp_annotations:
+              summary: Queue orders has dead letters.
+              description: Read the reasons in the console and fix the cause; then retry or delete them.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="dead"}', values: 0x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="b",queue="orders",state="dead"}', values: 1x40}
+      - {series: 'ngrid_ready{job="ngrid",instance="b"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: NGridDeadLetters, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 5x40}
+      - {series: 'ngrid_queue_consumers{job="ngrid",instance="a",queue="orders"}', values: 0x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridQueueWithoutConsumer
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, queue: orders, severity: warning}
+            exp_annotations:
+              summary: Queue orders has ready elements and no consumer.
+              description: Start the bundle that consumes it, or delete the queue.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 5x40}
+      - {series: 'ngrid_queue_consumers{job="ngrid",instance="a",queue="orders"}', values: 1x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: NGridQueueWithoutConsumer, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_oldest_age_seconds{job="ngrid",instance="a",queue="orders"}', values: 1000x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 5x40}
+      - {series: 'ngrid_queue_consumers{job="ngrid",instance="a",queue="orders"}', values: 1x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridQueueBacklogOld
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, queue: orders, severity: warning}
+            exp_annotations:
+              summary: Queue orders has a backlog and an element older than 15 minutes.
+              description: Add consumers, or check the log of the node that holds its in-flight elements.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_oldest_age_seconds{job="ngrid",instance="a",queue="orders"}', values: 1000x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 5x40}
+      - {series: 'ngrid_queue_consumers{job="ngrid",instance="a",queue="orders"}', values: 1x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridQueueBacklogOld, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 1x40}
+    alert_rule_test:
+      - alertname: NGridQueuePaused
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, queue: orders, severity: warning}
+            exp_annotations:
+              summary: Queue orders has been paused for 30 minutes.
+              description: Resume it when its consumers may continue. The events show who paused it.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 0x20 1x19}
+    alert_rule_test:
+      - {alertname: NGridQueuePaused, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 80x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="delayed"}', values: 15x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="dead"}', values: 50x40}
+      - {series: 'ngrid_queue_capacity_elements{job="ngrid",instance="a",queue="orders"}', values: 100x40}
+    alert_rule_test:
+      - alertname: NGridQueueNearlyFull
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, queue: orders, severity: warning}
+            exp_annotations:
+              summary: Queue orders is at least 90 % full.
+              description: Add consumers or raise its capacity.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 80x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="delayed"}', values: 0x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="dead"}', values: 50x40}
+      - {series: 'ngrid_queue_capacity_elements{job="ngrid",instance="a",queue="orders"}', values: 100x40}
+    alert_rule_test:
+      - {alertname: NGridQueueNearlyFull, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_maps_memory_bytes{job="ngrid",instance="a"}', values: 95x40}
+      - {series: 'ngrid_maps_memory_limit_bytes{job="ngrid",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - alertname: NGridMapsMemoryNearlyFull
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, severity: warning}
+            exp_annotations:
+              summary: The maps of ngrid use at least 90 % of their memory.
+              description: Remove entries, set a ttl, or raise maps.memory.max on all nodes.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_maps_memory_bytes{job="ngrid",instance="a"}', values: 50x40}
+      - {series: 'ngrid_maps_memory_limit_bytes{job="ngrid",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - {alertname: NGridMapsMemoryNearlyFull, eval_time: 35m, exp_alerts: []}
