@@ -40,12 +40,12 @@ final class Families {
         gauge(name, help, value ? 1 : 0);
     }
 
-    void gauge(String name, String help, double value) {
-        each(List.of(value), item -> Labels.EMPTY).gauge(name, help, Double::doubleValue);
+    void gauge(String name, String help, Number value) {
+        each(List.of(value), item -> Labels.EMPTY).gauge(name, help, Number::doubleValue);
     }
 
-    void counter(String name, String help, double value) {
-        each(List.of(value), item -> Labels.EMPTY).counter(name, help, Double::doubleValue);
+    void counter(String name, String help, Number value) {
+        each(List.of(value), item -> Labels.EMPTY).counter(name, help, Number::doubleValue);
     }
 
     /** Starts families that have one series for each item. */
