@@ -1,0 +1,59 @@
+package io.ngrid.console.api;
+
+import io.ngrid.console.http.Parameters;
+import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.admin.QueueSummary;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Filters, sorts and pages queues or maps.
+ *
+ * @param member the name of the list in the result
+ * @param orders the values of the parameter {@code sort}
+ */
+record Listing<T>(String member, Function<T, String> name, Map<String, Comparator<T>> orders) {
+    static final Listing<QueueSummary> QUEUES = new Listing<>(
+            "queues",
+            QueueSummary::name,
+            Map.of(
+                    "name", Comparator.comparing(QueueSummary::name),
+                    "ready", Comparator.comparingLong(QueueSummary::ready),
+                    "delayed", Comparator.comparingLong(QueueSummary::delayed),
+                    "inFlight", Comparator.comparingLong(QueueSummary::inFlight),
+                    "dead", Comparator.comparingLong(QueueSummary::dead),
+                    "offeredPerSecond", Comparator.comparingDouble(QueueSummary::offeredPerSecond),
+                    "takenPerSecond", Comparator.comparingDouble(QueueSummary::takenPerSecond),
+                    "oldestMillis", Comparator.comparingLong(QueueSummary::oldestMillis),
+                    "consumers", Comparator.comparingInt(QueueSummary::consumers),
+                    "handlingP99Micros", Comparator.comparingLong(QueueSummary::handlingP99Micros)));
+
+    static final Listing<MapSummary> MAPS = new Listing<>(
+            "maps",
+            MapSummary::name,
+            Map.of(
+                    "name", Comparator.comparing(MapSummary::name),
+                    "size", Comparator.comparingLong(MapSummary::size),
+                    "bytes", Comparator.comparingLong(MapSummary::bytes)));
+
+    Object page(Call call, Stream<T> all) {
+        Parameters parameters = call.parameters();
+        Comparator<T> ascending = parameters.choice("sort", orders, "name");
+        Comparator<T> order = parameters.choice("order", Map.of("asc", ascending, "desc", ascending.reversed()), "asc");
+        long offset = parameters.number("offset", 0, Long.MAX_VALUE, 0);
+        Predicate<String> filter = call.filter();
+        List<T> matches = all.filter(each -> filter.test(name.apply(each)))
+                .sorted(order.thenComparing(name))
+                .toList();
+        Map<String, Object> page = new LinkedHashMap<>();
+        page.put("total", matches.size());
+        page.put("offset", offset);
+        page.put(member, matches.stream().skip(offset).limit(call.limit()).toList());
+        return page;
+    }
+}

@@ -1,0 +1,83 @@
+package io.ngrid.console.api;
+
+import static io.ngrid.console.api.Route.SETTINGS;
+import static io.ngrid.console.api.Route.change;
+import static io.ngrid.console.api.Route.read;
+import static io.ngrid.console.api.Route.result;
+import static io.ngrid.console.auth.Role.ADMIN;
+import static io.ngrid.console.auth.Role.MANAGER;
+
+import io.ngrid.api.Printable;
+import io.ngrid.console.auth.Role;
+import io.ngrid.console.http.Failure;
+import io.ngrid.console.http.HttpException;
+import io.ngrid.spi.admin.MapOperations;
+import java.util.List;
+import java.util.Map;
+
+/** The routes for maps. */
+final class MapRoutes {
+    private static final List<String> ENTRY = List.of("map", "key");
+
+    static final List<Route> ALL = List.of(
+            read(
+                    "map/settings",
+                    List.of("map"),
+                    call -> Map.of("settings", call.maps().settings(call.map()))),
+            read("map/keys", List.of("map", "limit"), MapRoutes::keys),
+            read("map/entry", ENTRY, MapRoutes::entry),
+            new Route("POST", "map/entry", Role.VIEWER, Route.Kind.READ, ENTRY, MapRoutes::entry),
+            change("map/put", MANAGER, List.of("map", "key", "value"), MapRoutes::put),
+            change("map/remove", MANAGER, ENTRY, MapRoutes::remove),
+            change(
+                    "map/create",
+                    MANAGER,
+                    List.of("map", SETTINGS),
+                    call -> result(
+                            call.maps().create(call.map(), call.parameters().except("map")))),
+            change(
+                    "map/set",
+                    ADMIN,
+                    List.of("map", SETTINGS),
+                    call -> result(call.maps().set(call.map(), call.parameters().except("map")))),
+            change("map/delete", ADMIN, List.of("map", "force"), MapRoutes::delete));
+
+    private record Keys(List<String> keys, boolean truncated) {}
+
+    private MapRoutes() {}
+
+    private static Object keys(Call call) {
+        int limit = call.limit();
+        List<String> keys = call.maps().keys(call.map(), limit + 1);
+        return new Keys(keys.stream().limit(limit).toList(), keys.size() > limit);
+    }
+
+    private static Object entry(Call call) {
+        MapOperations.Entry entry = call.maps().entry(call.map(), call.text("key"));
+        if (entry == null) {
+            throw missing(call);
+        }
+        return entry;
+    }
+
+    private static Object put(Call call) {
+        return result(call.maps().put(call.map(), call.text("key"), call.text("value")) == null ? "added" : "replaced");
+    }
+
+    private static Object remove(Call call) {
+        if (call.maps().remove(call.map(), call.text("key")) == null) {
+            throw missing(call);
+        }
+        return result("removed");
+    }
+
+    private static Object delete(Call call) {
+        call.maps().delete(call.map(), call.parameters().flag("force"));
+        return result("deleted");
+    }
+
+    private static HttpException missing(Call call) {
+        return Failure.NOT_FOUND.exception(
+                "map " + call.map() + " has no key '" + Printable.value(call.text("key")) + "'");
+    }
+}

@@ -1,0 +1,98 @@
+package io.ngrid.console.api;
+
+import static io.ngrid.console.api.Route.monitor;
+
+import io.ngrid.api.Printable;
+import io.ngrid.console.http.Failure;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.Sample;
+import io.ngrid.spi.view.ConsumerReport;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The routes that answer from the node's memory, also without a quorum. */
+final class MonitoringRoutes {
+    static final List<Route> ALL = List.of(
+            monitor("overview", List.of(), call -> Overview.of(call.monitoring())),
+            monitor(
+                    "nodes",
+                    List.of(),
+                    call -> new Nodes(
+                            Overview.Cluster.of(call.monitoring().status()),
+                            call.monitoring().nodes())),
+            monitor(
+                    "queues",
+                    List.of("filter", "sort", "order", "offset", "limit", "deadLetterQueues"),
+                    MonitoringRoutes::queues),
+            monitor("queue", List.of("queue"), MonitoringRoutes::queue),
+            monitor(
+                    "consumers",
+                    List.of(),
+                    call -> Map.of("consumers", call.monitoring().consumers())),
+            monitor(
+                    "maps",
+                    List.of("filter", "sort", "order", "offset", "limit"),
+                    call -> Listing.MAPS.page(call, call.monitoring().maps().stream())),
+            monitor(
+                    "map",
+                    List.of("map"),
+                    call -> Map.of(
+                            "map", find("map", call.map(), call.monitoring().maps(), MapSummary::name))),
+            monitor("events", List.of("filter", "limit"), MonitoringRoutes::events));
+
+    private record Nodes(Overview.Cluster cluster, List<NodeSummary> nodes) {}
+
+    private record QueueDetail(
+            QueueSummary queue, List<ConsumerReport> consumers, List<Sample> history, List<Finding> findings) {}
+
+    private MonitoringRoutes() {}
+
+    private static Object queues(Call call) {
+        boolean all = call.parameters().flag("deadLetterQueues");
+        return Listing.QUEUES.page(
+                call,
+                call.monitoring().queues().stream()
+                        .filter(queue -> all || queue.source().isEmpty()));
+    }
+
+    private static Object queue(Call call) {
+        Monitoring monitoring = call.monitoring();
+        String name = call.queue();
+        return new QueueDetail(
+                find("queue", name, monitoring.queues(), QueueSummary::name),
+                monitoring.consumers().stream()
+                        .filter(consumer -> consumer.queue().equals(name))
+                        .toList(),
+                monitoring.history(name),
+                monitoring.findings().stream()
+                        .filter(finding -> finding.subject() == Finding.Subject.QUEUE
+                                && finding.name().equals(name))
+                        .toList());
+    }
+
+    private static Object events(Call call) {
+        Predicate<String> filter = call.filter();
+        return Map.of(
+                "events",
+                call.monitoring().events(1_000).stream()
+                        .filter(event -> Stream.of(
+                                        event.node(), event.user(), event.action(), event.target(), event.result())
+                                .anyMatch(filter))
+                        .limit(call.limit())
+                        .toList());
+    }
+
+    private static <T> T find(String kind, String name, List<T> all, Function<T, String> nameOf) {
+        return all.stream()
+                .filter(each -> nameOf.apply(each).equals(name))
+                .findFirst()
+                .orElseThrow(() -> Failure.NOT_FOUND.exception("there is no " + kind + " " + Printable.value(name)));
+    }
+}

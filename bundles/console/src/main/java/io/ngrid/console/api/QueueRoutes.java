@@ -1,0 +1,108 @@
+package io.ngrid.console.api;
+
+import static io.ngrid.console.api.Route.SETTINGS;
+import static io.ngrid.console.api.Route.change;
+import static io.ngrid.console.api.Route.read;
+import static io.ngrid.console.api.Route.result;
+import static io.ngrid.console.auth.Role.ADMIN;
+import static io.ngrid.console.auth.Role.MANAGER;
+
+import io.ngrid.api.ElementState;
+import io.ngrid.console.http.Failure;
+import io.ngrid.console.http.Parameters;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The routes for queues and their elements. */
+final class QueueRoutes {
+    private static final List<String> QUEUE = List.of("queue");
+    private static final List<String> ELEMENT = List.of("queue", "sequence");
+    private static final Map<String, ElementState> STATES =
+            Stream.of(ElementState.values()).collect(Collectors.toMap(ElementState::name, state -> state));
+
+    static final List<Route> ALL = List.of(
+            read(
+                    "queue/settings",
+                    QUEUE,
+                    call -> Map.of("settings", call.queues().settings(call.queue()))),
+            read("elements", List.of("queue", "state", "from", "limit"), QueueRoutes::elements),
+            read("element", ELEMENT, call -> call.queues().element(call.queue(), call.sequence())),
+            change(
+                    "element/retry",
+                    MANAGER,
+                    ELEMENT,
+                    call -> result(call.queues().retryElement(call.queue(), call.sequence()))),
+            change(
+                    "element/deliver",
+                    MANAGER,
+                    ELEMENT,
+                    call -> result(call.queues().deliverElement(call.queue(), call.sequence()))),
+            change(
+                    "element/move",
+                    MANAGER,
+                    List.of("queue", "sequence", "target"),
+                    call -> result(call.queues().moveElement(call.queue(), call.sequence(), call.text("target")))),
+            change(
+                    "element/delete",
+                    MANAGER,
+                    ELEMENT,
+                    call -> result(call.queues().deleteElement(call.queue(), call.sequence()))),
+            change("queue/offer", MANAGER, List.of("queue", "text"), QueueRoutes::offer),
+            change("queue/pause", MANAGER, QUEUE, call -> result(call.queues().pause(call.queue()))),
+            change("queue/resume", MANAGER, QUEUE, call -> result(call.queues().resume(call.queue()))),
+            change("queue/purge", MANAGER, QUEUE, QueueRoutes::purge),
+            change("queue/redrive", MANAGER, List.of("queue", "max"), QueueRoutes::redrive),
+            change(
+                    "queue/create",
+                    MANAGER,
+                    List.of("queue", SETTINGS),
+                    call -> result(
+                            call.queues().create(call.queue(), call.parameters().except("queue")))),
+            change(
+                    "queue/set",
+                    ADMIN,
+                    List.of("queue", SETTINGS),
+                    call -> result(
+                            call.queues().set(call.queue(), call.parameters().except("queue")))),
+            change("queue/delete", ADMIN, List.of("queue", "force"), QueueRoutes::delete));
+
+    private record Redriven(String result, long count) {}
+
+    private QueueRoutes() {}
+
+    private static Object elements(Call call) {
+        Parameters parameters = call.parameters();
+        return call.queues()
+                .elements(
+                        call.queue(),
+                        parameters.choice("state", STATES, "READY"),
+                        parameters.number("from", 0, Long.MAX_VALUE, 0),
+                        call.limit());
+    }
+
+    private static Object offer(Call call) {
+        if (!call.queues().offer(call.queue(), call.text("text"))) {
+            throw Failure.REJECTED.exception(
+                    "queue " + call.queue() + " is full; consume elements or raise its capacity");
+        }
+        return result("offered");
+    }
+
+    private static Object purge(Call call) {
+        call.queues().purge(call.queue());
+        return result("purged");
+    }
+
+    private static Object redrive(Call call) {
+        long count =
+                call.queues().redrive(call.queue(), call.parameters().number("max", 1, Long.MAX_VALUE, Long.MAX_VALUE));
+        return new Redriven("requeued " + count + (count == 1 ? " dead letter" : " dead letters"), count);
+    }
+
+    private static Object delete(Call call) {
+        call.queues().delete(call.queue(), call.parameters().flag("force"));
+        return result("deleted");
+    }
+}

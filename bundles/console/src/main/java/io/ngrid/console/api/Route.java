@@ -1,0 +1,45 @@
+package io.ngrid.console.api;
+
+import io.ngrid.console.auth.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * An operation of the API.
+ *
+ * @param path the path after {@code /ngrid/api/}
+ * @param parameters the names that it accepts
+ * @param handler returns the value to send as JSON
+ */
+record Route(
+        String method, String path, Role role, Kind kind, List<String> parameters, Function<Call, Object> handler) {
+    /** Among the parameters, stands for any setting. The management service validates those. */
+    static final String SETTINGS = "settings";
+
+    /** What a route does, which determines its concurrency limit and the outcome of its failures. */
+    enum Kind {
+        MONITOR,
+        READ,
+        CHANGE
+    }
+
+    /** A route that answers from memory. */
+    static Route monitor(String path, List<String> parameters, Function<Call, Object> handler) {
+        return new Route("GET", path, Role.VIEWER, Kind.MONITOR, parameters, handler);
+    }
+
+    /** A read that may wait for the cluster. */
+    static Route read(String path, List<String> parameters, Function<Call, Object> handler) {
+        return new Route("GET", path, Role.VIEWER, Kind.READ, parameters, handler);
+    }
+
+    static Route change(String path, Role role, List<String> parameters, Function<Call, Object> handler) {
+        return new Route("POST", path, role, Kind.CHANGE, parameters, handler);
+    }
+
+    /** The usual result of a change. */
+    static Object result(String description) {
+        return Map.of("result", description);
+    }
+}

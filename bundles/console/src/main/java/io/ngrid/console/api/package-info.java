@@ -1,0 +1,5 @@
+/** The routes of the JSON API, as listed in docs/http-api.md. */
+@NullMarked
+package io.ngrid.console.api;
+
+import org.jspecify.annotations.NullMarked;

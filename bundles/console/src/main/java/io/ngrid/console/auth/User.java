@@ -1,0 +1,4 @@
+package io.ngrid.console.auth;
+
+/** An authenticated user with their highest role. */
+public record User(String name, Role role) {}

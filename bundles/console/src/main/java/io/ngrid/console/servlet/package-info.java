@@ -1,0 +1,5 @@
+/** The only code that depends on the Servlet API, OSGi and Karaf. */
+@NullMarked
+package io.ngrid.console.servlet;
+
+import org.jspecify.annotations.NullMarked;
