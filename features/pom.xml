@@ -142,6 +142,11 @@
                   <classifier>jmx-acl-map</classifier>
                 </artifact>
                 <artifact>
+                  <file>src/main/etc/jmx.acl.io.ngrid.Cluster.cfg</file>
+                  <type>cfg</type>
+                  <classifier>jmx-acl-cluster</classifier>
+                </artifact>
+                <artifact>
                   <file>src/main/etc/org.apache.karaf.command.acl.ngrid.cfg</file>
                   <type>cfg</type>
                   <classifier>command-acl</classifier>

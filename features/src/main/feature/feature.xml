@@ -11,6 +11,7 @@
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Node.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-node</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Queue.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-queue</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Map.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-map</configfile>
+    <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Cluster.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-cluster</configfile>
     <configfile finalname="${karaf.etc}/org.apache.karaf.command.acl.ngrid.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/command-acl</configfile>
     <!-- A new version replaces the scripts. Where bin is read-only, the system property ngrid.scripts names another directory. -->
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-env" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/env</configfile>

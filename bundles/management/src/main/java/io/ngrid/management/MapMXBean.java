@@ -27,22 +27,39 @@ public interface MapMXBean {
     @Description("Removals since the map was created.")
     long getRemoves();
 
+    @Description(value = "Default time to live of an entry; 0 if there is none.", unit = "ms")
+    long getTtlMillis();
+
     @Description(value = "Returns the value of a key, or null if there is none.", reads = true)
     @Nullable
-    String getText(String key);
+    String getText(@Description("The key, as 'keys' shows it.") String key);
 
     @Description("Puts a value and returns the previous one, or null. Requires the string or bytes codec.")
     @Nullable
-    String putText(String key, String value);
+    String putText(@Description("The key.") String key, @Description("The new value.") String value);
 
     @Description("Removes a key and returns its value, or null. Requires the string or bytes key codec.")
     @Nullable
-    String removeText(String key);
+    String removeText(@Description("The key.") String key);
 
     @Description(value = "Returns up to max keys of the map.", reads = true)
-    List<String> keys(int max);
+    List<String> keys(@Description("Maximum number of keys.") int max);
 
     @Description(
             "Deletes this map on all nodes. A non-empty map is deleted only with force, and its entries are" + " lost.")
-    void delete(boolean force);
+    void delete(@Description("Whether to delete the map even if it has entries.") boolean force);
+
+    @Description(
+            value =
+                    "Shows an entry with its version. A Kryo value is shown by its fields if a bundle on this node has opened the map with its classes.",
+            reads = true)
+    String showEntry(@Description("The key, as 'keys' shows it.") String key);
+
+    @Description(value = "Shows the settings in effect, one 'key = value' per line.", reads = true)
+    List<String> showSettings();
+
+    @Description("Changes the given settings on all nodes and keeps the others.")
+    String changeSettings(
+            @Description("Keys of a map's configuration file, as in 'ttl=1h'; 'none' removes a limit.")
+                    String settings);
 }

@@ -1,6 +1,7 @@
 package io.ngrid.management;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The JMX interface of a node. Each member is documented by its {@link Description}. */
 @Description("A node of the cluster. Attributes come from its latest published status.")
@@ -153,6 +154,47 @@ public interface NodeMXBean {
     @Description(value = "Time since startup.", unit = "milliseconds")
     long getUptimeMillis();
 
+    @Description("Whether all health checks pass.")
+    boolean isHealthy();
+
+    @Description("Whether this node can serve calls. Dead letters do not affect it.")
+    boolean isReady();
+
+    @Description("False if this node does not recover without an operator or a restart.")
+    boolean isLive();
+
+    @Description("One line per health check: OK or FAIL, name, detail.")
+    List<String> getChecks();
+
+    @Description(value = "Free space on the disk of the data directory; -1 if unknown.", unit = "bytes")
+    long getDiskFreeBytes();
+
+    @Description(value = "Size of the disk of the data directory; -1 if unknown.", unit = "bytes")
+    long getDiskTotalBytes();
+
+    @Description("Expiry of the node's certificate, as an ISO 8601 time; empty without TLS.")
+    String getCertificateExpiry();
+
+    @Description(
+            value = "Whole days until the node's certificate expires; negative afterwards; null without TLS.",
+            unit = "days")
+    @Nullable
+    Long getCertificateDaysLeft();
+
+    @Description("Latency of the writes called on this node in the last minute.")
+    LatencyInfo getWriteLatency();
+
+    @Description("Latency of the reads called on this node in the last minute.")
+    LatencyInfo getReadLatency();
+
+    @Description("Latency of the log fsyncs in the last minute.")
+    LatencyInfo getFsyncLatency();
+
+    @Description(
+            value = "Runs the health checks on a status that reflects all earlier writes. Returns one line per check.",
+            reads = true)
+    List<String> check();
+
     @Description(
             value =
                     "Verifies all files of the node without changing them. Returns one tab-separated line per file"
@@ -165,24 +207,65 @@ public interface NodeMXBean {
 
     @Description("Writes a point-in-time backup of all queues and maps to a new directory on the node's machine,"
             + " while the cluster is running. Returns a summary.")
-    String backup(String directory);
+    String backup(@Description("Path on the node's machine. It must not exist, but its parent must.") String directory);
 
     @Description("Transfers leadership to the given node or, if that is empty, to the ready voter with the highest"
-            + " ID; no call fails. Returns the new leader. Leader only.")
-    String transferLeadership(String nodeId);
+            + " ID; no call fails. Returns the new leader.")
+    String transferLeadership(
+            @Description("ID of the new leader; empty for the ready voter with the highest ID.") String nodeId);
 
     @Description("Immediately raises the feature level to the highest that all nodes support, without waiting for"
-            + " upgrade.settle. No node can be downgraded afterwards. Leader only.")
+            + " upgrade.settle. No node can be downgraded afterwards.")
     String upgrade();
 
-    @Description("Promotes a learner that has caught up to a voter, replacing the node's lost storage if it had one."
-            + " Leader only.")
-    String promote(String nodeId);
+    @Description("Promotes a learner that has caught up to a voter, replacing the node's lost storage if it had one.")
+    String promote(@Description("ID of the learner.") String nodeId);
 
-    @Description("Removes a node from the cluster. Calls on that node fail afterwards. Leader only.")
-    String remove(String nodeId);
+    @Description("Removes a node from the cluster. Calls on that node fail afterwards.")
+    String remove(@Description("ID of a voter or learner.") String nodeId);
 
     @Description("Sets the number of disks that must hold a write before it is acknowledged: majority, or 1 to the"
-            + " number of voters. Leader only.")
-    String changeReplicationQuorum(String quorum);
+            + " number of voters.")
+    String changeReplicationQuorum(@Description("'majority', or a number of disks.") String quorum);
+
+    @Description(
+            "Raises the feature level like 'upgrade', but ignores disconnected voters. If they return with an older version, they are rejected until they are upgraded.")
+    String upgradeWithoutAbsent();
+
+    @Description(
+            "Recovers from permanent quorum loss: this node becomes a single-node cluster at its next start. Writes that only the missing nodes have are lost.")
+    String forceRecover(
+            @Description("Empty for a dry run; 'yes-lose-what-only-missing-nodes-have' to recover.")
+                    String confirmation);
+
+    @Description("Progress of the running restore or import operation; empty if none is running.")
+    String getRestoreProgress();
+
+    @Description("Loads all queues and maps of a backup into the running cluster. Returns a summary.")
+    String restore(
+            @Description("A backup, or the data directory of a stopped node, on the node's machine.") String directory,
+            @Description("What to do if a target is not empty: 'fail', which changes nothing, or 'append'.")
+                    String ifNotEmpty);
+
+    @Description("Loads one queue of a backup into the running cluster. Returns a summary.")
+    String restoreQueue(
+            @Description("A backup, or the data directory of a stopped node, on the node's machine.") String directory,
+            @Description("Name of the queue in the backup.") String queue,
+            @Description("Name of the queue to load it into; empty to keep the name.") String newName,
+            @Description("What to do if a target is not empty: 'fail', which changes nothing, or 'append'.")
+                    String ifNotEmpty);
+
+    @Description("Loads one map of a backup into the running cluster. Returns a summary.")
+    String restoreMap(
+            @Description("A backup, or the data directory of a stopped node, on the node's machine.") String directory,
+            @Description("Name of the map in the backup.") String map,
+            @Description("Name of the map to load it into; empty to keep the name.") String newName,
+            @Description("What to do if a target is not empty: 'fail', which changes nothing, or 'append'.")
+                    String ifNotEmpty);
+
+    @Description("Loads queues and maps from JSON Lines into the running cluster. Returns a summary.")
+    String importLines(
+            @Description("A file on the node's machine, as bin/ngrid-export writes it.") String file,
+            @Description("What to do if a target is not empty: 'fail', which changes nothing, or 'append'.")
+                    String ifNotEmpty);
 }

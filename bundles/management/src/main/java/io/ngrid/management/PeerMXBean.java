@@ -57,4 +57,16 @@ public interface PeerMXBean {
 
     @Description(value = "Time since the peer's last message; -1 if there was none.", unit = "milliseconds")
     long getSilentMillis();
+
+    @Description("Latency of the peer's acknowledgements in the last minute, as measured by the leader.")
+    LatencyInfo getAckLatency();
+
+    @Description("Latency of the peer's log fsyncs in the last minute.")
+    LatencyInfo getFsyncLatency();
+
+    @Description(value = "Free space on the disk of the peer's data directory; -1 if unknown.", unit = "bytes")
+    long getDiskFreeBytes();
+
+    @Description("Expiry of the peer's certificate, as an ISO 8601 time; empty without TLS or if unknown.")
+    String getCertificateExpiry();
 }

@@ -69,8 +69,36 @@ public interface QueueMXBean {
     @Description(value = "Rate of polls and acknowledgements over the last ten seconds.", unit = "elements/s")
     double getTakenPerSecond();
 
+    @Description("Whether consumption is paused.")
+    boolean isPaused();
+
+    @Description(value = "Bundles that consume from the queue, on all connected nodes.", unit = "consumers")
+    int getConsumerCount();
+
+    @Description("One line per consuming bundle and node.")
+    List<String> getConsumers();
+
+    @Description(
+            value = "Highest 99th percentile of handling time among the consumers in the last minute.",
+            unit = "microseconds")
+    long getHandlingP99Micros();
+
+    @Description(
+            value = "Deliveries after which an element becomes a dead letter; 0 if unlimited.",
+            unit = "deliveries")
+    int getMaxDeliveries();
+
+    @Description(value = "Default time to live of an element; 0 if there is none.", unit = "ms")
+    long getElementTtlMillis();
+
+    @Description(value = "Maximum total size of the elements; -1 if unlimited.", unit = "bytes")
+    long getCapacityBytes();
+
+    @Description("Whether the queue has the setting order = strict.")
+    boolean isStrictOrder();
+
     @Description("Offers a text element and returns false if the queue is full. Requires the string or bytes codec.")
-    boolean offerText(String text);
+    boolean offerText(@Description("The element.") String text);
 
     @Description("Removes and returns the head, or null if the queue is empty. Binary data is shown in hexadecimal.")
     @Nullable
@@ -83,16 +111,81 @@ public interface QueueMXBean {
     @Description(
             value = "Skips offset elements and returns up to max (1 to 10,000) in queue order, without removing them.",
             reads = true)
-    List<String> browse(long offset, int max);
+    List<String> browse(
+            @Description("Number of elements to skip.") long offset,
+            @Description("Maximum number of elements, 1 to 10,000.") int max);
 
     @Description("Moves up to max dead letters back to their original positions, oldest first, while the queue has"
             + " room. Returns the number moved.")
-    long redrive(long max);
+    long redrive(@Description("Maximum number of dead letters.") long max);
 
     @Description("Removes all elements.")
     void purge();
 
     @Description("Deletes this queue on all nodes. A non-empty queue is deleted only with force, and its elements"
             + " and dead letters are lost.")
-    void delete(boolean force);
+    void delete(@Description("Whether to delete the queue even if it has elements or dead letters.") boolean force);
+
+    @Description("Stops polls and deliveries on all nodes until 'resume', also across restarts. Offers continue.")
+    String pause();
+
+    @Description("Ends a pause.")
+    String resume();
+
+    @Description(
+            value =
+                    "Shows up to 100 dead letters, one per line, with their reasons and the beginning of their content.",
+            reads = true)
+    List<String> showDeadLetters(
+            @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
+
+    @Description(
+            value = "Shows up to 100 elements in a state, one per line, with the beginning of their content.",
+            reads = true)
+    List<String> showElements(
+            @Description("'ready', 'delayed', 'in-flight' or 'dead'.") String state,
+            @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
+
+    @Description(
+            value =
+                    "Shows an element in any state. A Kryo element is shown by its fields if a bundle on this node has opened the queue with its classes.",
+            reads = true)
+    String showElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
+
+    @Description(value = "Returns a page of elements in a state as structured data.", reads = true)
+    ElementPageInfo readElements(
+            @Description("'ready', 'delayed', 'in-flight' or 'dead'.") String state,
+            @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence,
+            @Description("Maximum number of elements, 1 to 1,000.") int max);
+
+    @Description(value = "Returns an element in any state as structured data.", reads = true)
+    ElementInfo readElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
+
+    @Description("Returns one dead letter to the queue, with its attempts reset.")
+    String retryElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
+
+    @Description("Ends the delay of one element.")
+    String deliverElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
+
+    @Description("Atomically moves one element to the end of another queue.")
+    String moveElement(
+            @Description("Sequence of the element, as the show operations list it.") long sequence,
+            @Description("Name of a queue with a compatible codec.") String targetQueue);
+
+    @Description("Deletes one element in any state.")
+    String deleteElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
+
+    @Description(
+            value = "Shows who changed the queue or its elements, from the cluster's last 1,000 events, newest first.",
+            reads = true)
+    List<String> showEvents();
+
+    @Description(value = "Shows the settings in effect, one 'key = value' per line.", reads = true)
+    List<String> showSettings();
+
+    @Description("Changes the given settings on all nodes and keeps the others.")
+    String changeSettings(
+            @Description(
+                            "Keys of a queue's configuration file, as in 'capacity=1000; max.deliveries=3'; 'none' removes a limit.")
+                    String settings);
 }

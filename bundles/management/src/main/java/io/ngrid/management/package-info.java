@@ -1,10 +1,11 @@
 /**
- * The MXBeans of domain {@code io.ngrid}, for clients that use proxies: {@code type=Node,node=<id>},
+ * The MXBeans of domain {@code io.ngrid}, for clients that use proxies: {@code type=Cluster,node=<id>},
+ * {@code type=Node,node=<id>},
  * {@code type=Peer,node=<id>,peer=<id>}, {@code type=Queue,node=<id>,name=<queue>},
  * {@code type=Map,node=<id>,name=<map>}.
  */
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 @NullMarked
 package io.ngrid.management;
 

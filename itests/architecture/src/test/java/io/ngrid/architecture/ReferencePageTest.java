@@ -7,17 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.ngrid.management.MapMXBean;
-import io.ngrid.management.NodeMXBean;
-import io.ngrid.management.PeerMXBean;
-import io.ngrid.management.QueueMXBean;
 import java.io.IOException;
 import java.io.StringReader;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -27,15 +20,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference.md lists exactly the commands, options and MBean operations of the product, with their roles. */
+/** docs/reference.md lists exactly the commands and options of the product, with their roles. */
 class ReferencePageTest {
     private static final String COMMAND = "org.apache.karaf.shell.api.action.Command";
     private static final String OPTION = "org.apache.karaf.shell.api.action.Option";
 
     private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\| `ngrid:([a-z-]+)([^`]*)` \\| (\\w+) \\|");
     private static final Pattern OPTION_NAME = Pattern.compile("--[a-z-]+");
-    private static final Pattern OPERATION_ROW = Pattern.compile("(?m)^\\| (`\\w+\\.\\w+\\(.*?) \\| (\\w+) \\|");
-    private static final Pattern OPERATION = Pattern.compile("`(\\w+\\.\\w+)\\(");
 
     private final String page = read("docs/reference.md");
 
@@ -68,29 +59,6 @@ class ReferencePageTest {
     }
 
     @Test
-    void listsEveryMBeanOperationWithItsRole() throws IOException {
-        List<Class<?>> mbeans = List.of(NodeMXBean.class, PeerMXBean.class, QueueMXBean.class, MapMXBean.class);
-        assertThat(Manual.files("bundles/.*/src/main/.*MXBean\\.java")).hasSameSizeAs(mbeans);
-        List<String> actual = new ArrayList<>();
-        for (Class<?> mbean : mbeans) {
-            String type = mbean.getSimpleName().replace("MXBean", "");
-            Properties roles = acl("jmx.acl.io.ngrid." + type + ".cfg");
-            assertThat(page).contains("`io.ngrid:type=" + type + ",");
-            for (Method method : mbean.getMethods()) {
-                if (!isAttribute(method)) {
-                    actual.add(type + "." + method.getName() + " " + roles.getProperty(method.getName(), "admin"));
-                }
-            }
-        }
-
-        assertThat(matches(OPERATION_ROW, page).stream()
-                        .flatMap(row -> matches(OPERATION, row.group(1)).stream()
-                                .map(operation -> operation.group(1) + " " + row.group(2))))
-                .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(actual);
-    }
-
-    @Test
     void listsEveryScript() {
         // ngrid-env is sourced by the other scripts.
         assertThat(Manual.files("(features/src/main|karaf-assembly/src/main/resources)/bin/ngrid-(?!env).*"))
@@ -106,12 +74,8 @@ class ReferencePageTest {
                 .collect(toCollection(TreeSet::new));
     }
 
-    private static boolean isAttribute(Method method) {
-        return method.getParameterCount() == 0 && method.getName().matches("(get|is)[A-Z].*");
-    }
-
     /** Empty if the feature installs no such file. */
-    private static Properties acl(String name) throws IOException {
+    static Properties acl(String name) throws IOException {
         Path file = Manual.ROOT.resolve("features/src/main/etc").resolve(name);
         Properties roles = new Properties();
         if (Files.exists(file)) {

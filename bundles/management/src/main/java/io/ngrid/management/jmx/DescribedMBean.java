@@ -1,34 +1,61 @@
 package io.ngrid.management.jmx;
 
-import io.ngrid.api.NGridException;
 import io.ngrid.management.Description;
-import io.ngrid.spi.storage.StorageException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
+import javax.management.ReflectionException;
 import javax.management.StandardMBean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An MXBean whose metadata comes from the {@link Description}s on its interface. It extends StandardMBean so that the
  * JMX whiteboard recognizes it as an MXBean regardless of its class name.
  */
 abstract class DescribedMBean extends StandardMBean {
+    /** The methods of an interface by name and arity. Each of thousands of beans looks up all of them. */
+    private static final Map<Class<?>, Map<String, Method>> METHODS = new ConcurrentHashMap<>();
+
     protected DescribedMBean(Class<?> type) {
         super(type, true);
     }
 
-    /** Runs an operation and converts NGrid's exceptions, because remote clients can deserialize only the JDK's. */
-    static <T> T operation(Supplier<T> body) {
+    /** Runs an operation and converts its exceptions, because remote clients can deserialize only the JDK's. */
+    static <T extends @Nullable Object> T operation(Supplier<T> body) {
         try {
             return body.get();
-        } catch (NGridException | StorageException e) {
-            throw new IllegalStateException(e.getClass().getSimpleName() + ": " + e.getMessage());
+        } catch (RuntimeException e) {
+            throw RemoteErrors.portable(e);
         }
+    }
+
+    static void voidOperation(Runnable body) {
+        operation(() -> {
+            body.run();
+            return true;
+        });
+    }
+
+    /** Rejects null arguments, which no operation accepts, by name. */
+    @Override
+    public @Nullable Object invoke(String name, @Nullable Object @Nullable [] arguments, String @Nullable [] signature)
+            throws MBeanException, ReflectionException {
+        int missing = arguments == null ? -1 : Arrays.asList(arguments).indexOf(null);
+        if (arguments != null && missing >= 0) {
+            method(name, arguments.length).ifPresent(method -> {
+                throw new IllegalArgumentException(method.getParameters()[missing].getName() + " must not be null");
+            });
+        }
+        return super.invoke(name, arguments, signature);
     }
 
     @Override
@@ -66,13 +93,24 @@ abstract class DescribedMBean extends StandardMBean {
                 .orElse(parameter.getName());
     }
 
+    @Override
+    protected String getDescription(MBeanOperationInfo operation, MBeanParameterInfo parameter, int sequence) {
+        return method(operation.getName(), operation.getSignature().length)
+                .map(method -> method.getParameters()[sequence].getAnnotation(Description.class))
+                .map(Description::value)
+                .orElse(parameter.getDescription());
+    }
+
     private Optional<Description> describe(String method, int parameters) {
         return method(method, parameters).map(m -> m.getAnnotation(Description.class));
     }
 
     private Optional<Method> method(String name, int parameters) {
-        return Arrays.stream(getMBeanInterface().getMethods())
-                .filter(method -> method.getName().equals(name) && method.getParameterCount() == parameters)
-                .findFirst();
+        Map<String, Method> methods = METHODS.computeIfAbsent(
+                getMBeanInterface(),
+                type -> Arrays.stream(type.getMethods())
+                        .collect(Collectors.toMap(
+                                method -> method.getName() + "/" + method.getParameterCount(), method -> method)));
+        return Optional.ofNullable(methods.get(name + "/" + parameters));
     }
 }

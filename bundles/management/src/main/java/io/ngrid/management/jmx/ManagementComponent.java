@@ -1,7 +1,6 @@
 package io.ngrid.management.jmx;
 
-import io.ngrid.spi.settings.RefusedFiles;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.Management;
 import java.util.Hashtable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -19,8 +18,8 @@ public final class ManagementComponent {
 
     /** Registers the MXBeans as services; the JMX whiteboard finds them by their property. */
     @Activate
-    public ManagementComponent(@Reference NodeView view, BundleContext context) {
-        beans = new NodeBeans(view, () -> RefusedFiles.reasons(context), (objectName, type, bean) -> {
+    public ManagementComponent(@Reference Management management, BundleContext context) {
+        beans = new NodeBeans(management, (objectName, type, bean) -> {
             Hashtable<String, Object> properties = new Hashtable<>();
             properties.put("jmx.objectname", objectName);
             ServiceRegistration<?> registration =

@@ -1,30 +1,32 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.api.Printable;
 import io.ngrid.management.MapMXBean;
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import io.ngrid.spi.view.TextOperations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The MXBean of a map. Attributes never block; operations wait for the cluster. */
 final class MapBean extends DescribedMBean implements MapMXBean {
-    private final NodeView view;
+    private final Management management;
+    private final Readings readings;
     private final String name;
 
-    MapBean(NodeView view, String name) {
+    MapBean(Management management, Readings readings, String name) {
         super(MapMXBean.class);
-        this.view = view;
+        this.management = management;
+        this.readings = readings;
         this.name = name;
     }
 
     private NodeStatus.MapView applied() {
-        for (NodeStatus.MapView candidate : view.status().maps()) {
-            if (candidate.name().equals(name)) {
-                return candidate;
-            }
-        }
-        throw new IllegalStateException("the map " + name + " no longer exists");
+        return readings.map(name);
+    }
+
+    private MapOperations maps() {
+        return management.maps(Caller.actor());
     }
 
     @Override
@@ -64,29 +66,47 @@ final class MapBean extends DescribedMBean implements MapMXBean {
 
     @Override
     public @Nullable String getText(String key) {
-        return operation(() -> new TextOperations(view.node()).get(name, key));
+        return operation(() -> maps().get(name, key));
     }
 
     @Override
     public @Nullable String putText(String key, String value) {
-        return operation(() -> new TextOperations(view.node()).put(name, key, value));
+        return operation(() -> maps().put(name, key, value));
     }
 
     @Override
     public @Nullable String removeText(String key) {
-        return operation(() -> new TextOperations(view.node()).remove(name, key));
+        return operation(() -> maps().remove(name, key));
     }
 
     @Override
     public List<String> keys(int max) {
-        return operation(() -> new TextOperations(view.node()).keys(name, max));
+        return operation(() -> maps().keys(name, max));
     }
 
     @Override
     public void delete(boolean force) {
-        operation(() -> {
-            view.node().deleteMap(name, force);
-            return true;
-        });
+        voidOperation(() -> maps().delete(name, force));
+    }
+
+    @Override
+    public List<String> showSettings() {
+        return operation(() -> Lines.settings(maps().settings(name)));
+    }
+
+    @Override
+    public String changeSettings(String settings) {
+        return operation(() -> maps().set(name, Arguments.settings(settings)));
+    }
+
+    @Override
+    public long getTtlMillis() {
+        return readings.mapSummary(name).ttlMillis();
+    }
+
+    @Override
+    public String showEntry(String key) {
+        MapOperations.Entry entry = operation(() -> maps().entry(name, key));
+        return entry == null ? "map " + name + " has no key " + Printable.value(key) : Lines.text(entry);
     }
 }

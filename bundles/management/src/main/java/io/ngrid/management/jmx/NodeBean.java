@@ -1,17 +1,16 @@
 package io.ngrid.management.jmx;
 
-import io.ngrid.api.NodeId;
-import io.ngrid.management.NodeMXBean;
-import io.ngrid.spi.Quorums;
+import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
-import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Selection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.management.ListenerNotFoundException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanNotificationInfo;
@@ -20,19 +19,21 @@ import javax.management.NotificationFilter;
 import javax.management.NotificationListener;
 import org.jspecify.annotations.Nullable;
 
-/** The MXBean of a node. Attributes come from its latest published status. */
-final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationEmitter {
-    private final NodeView view;
-    private final Supplier<List<String>> refusedFiles;
-
+/** The MXBean of a node: its operations and notifications. */
+final class NodeBean extends NodeAttributes implements NotificationEmitter {
+    private final Management management;
     private final NotificationListeners notifications;
-    private volatile String backupProgress = "";
+    private final Progress backupProgress = new Progress();
+    private final Progress restoreProgress = new Progress();
 
-    NodeBean(NodeView view, Supplier<List<String>> refusedFiles, NotificationListeners notifications) {
-        super(NodeMXBean.class);
+    NodeBean(Management management, NotificationListeners notifications) {
+        super(management.monitoring());
+        this.management = management;
         this.notifications = notifications;
-        this.view = view;
-        this.refusedFiles = refusedFiles;
+    }
+
+    private ClusterOperations cluster() {
+        return management.cluster(Caller.actor());
     }
 
     @Override
@@ -72,251 +73,9 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
                 info.getDescriptor());
     }
 
-    private NodeStatus status() {
-        return view.status();
-    }
-
-    @Override
-    public String getNode() {
-        return status().node().value();
-    }
-
-    @Override
-    public String getVersion() {
-        return status().version();
-    }
-
-    @Override
-    public String getCluster() {
-        return status().cluster();
-    }
-
-    @Override
-    public String getClusterId() {
-        return status().clusterId();
-    }
-
-    @Override
-    public String getStorageId() {
-        return status().storageId();
-    }
-
-    @Override
-    public String getAddress() {
-        return status().address();
-    }
-
-    @Override
-    public String getState() {
-        return status().state().name();
-    }
-
-    @Override
-    public String getReason() {
-        return status().reason();
-    }
-
-    @Override
-    public List<String> getRefusedFiles() {
-        return Stream.concat(refusedFiles.get().stream(), view.refusedFiles().stream())
-                .toList();
-    }
-
-    @Override
-    public String getLeader() {
-        NodeId leader = status().leader();
-        return leader == null ? "" : leader.value();
-    }
-
-    @Override
-    public long getEpoch() {
-        return status().epoch();
-    }
-
-    @Override
-    public List<String> getVoters() {
-        return status().voters().stream().map(NodeId::value).toList();
-    }
-
-    @Override
-    public String getMemberRole() {
-        return status().role().toString();
-    }
-
-    @Override
-    public int getReplicationQuorum() {
-        return status().quorums().replication();
-    }
-
-    @Override
-    public int getElectionQuorum() {
-        return status().quorums().election();
-    }
-
-    @Override
-    public int getCommitQuorum() {
-        return status().quorums().commit();
-    }
-
-    @Override
-    public int getVotersHeard() {
-        return status().quorums().heard();
-    }
-
-    @Override
-    public int getFailuresTolerated() {
-        return status().quorums().mayFail();
-    }
-
-    @Override
-    public String getMembershipWarning() {
-        return status().quorums().warning();
-    }
-
-    @Override
-    public int getPeersConnected() {
-        return (int)
-                status().peers().stream().filter(NodeStatus.PeerView::connected).count();
-    }
-
-    @Override
-    public boolean isWritesAllowed() {
-        return status().quorums().writesAllowed();
-    }
-
-    @Override
-    public long getFirstIndex() {
-        return status().log().firstIndex();
-    }
-
-    @Override
-    public long getLastIndex() {
-        return status().log().lastIndex();
-    }
-
-    @Override
-    public long getFlushedIndex() {
-        return status().log().flushedIndex();
-    }
-
-    @Override
-    public long getCommitIndex() {
-        return status().log().commitIndex();
-    }
-
-    @Override
-    public long getAppliedIndex() {
-        return status().applied().index();
-    }
-
-    @Override
-    public long getCheckpointIndex() {
-        return status().applied().checkpointIndex();
-    }
-
-    @Override
-    public long getReleaseIndex() {
-        return status().log().releaseIndex();
-    }
-
-    @Override
-    public long getLagEntries() {
-        return status().log().lagEntries();
-    }
-
-    @Override
-    public String getDisk() {
-        return status().disk().health().toString();
-    }
-
-    @Override
-    public long getDiskBytes() {
-        return status().disk().bytes();
-    }
-
-    @Override
-    public String getStorageNote() {
-        return status().disk().note();
-    }
-
-    @Override
-    public long getMapsMemoryBytes() {
-        return status().applied().mapsBytes();
-    }
-
-    @Override
-    public long getMapsMemoryMax() {
-        return status().applied().mapsMaxBytes();
-    }
-
-    @Override
-    public long getForces() {
-        return status().disk().fsyncs();
-    }
-
-    @Override
-    public long getLastForceMicros() {
-        return status().disk().lastFsyncMicros();
-    }
-
-    @Override
-    public long getMaxForceMicros() {
-        return status().disk().maxFsyncMicros();
-    }
-
-    @Override
-    public long getElections() {
-        return status().activity().elections();
-    }
-
-    @Override
-    public long getLeaderChanges() {
-        return status().activity().leaderChanges();
-    }
-
-    @Override
-    public long getFailedHandshakes() {
-        return status().activity().failedHandshakes();
-    }
-
-    @Override
-    public long getPendingOperations() {
-        return status().activity().pendingOperations();
-    }
-
-    @Override
-    public long getPendingProposals() {
-        return status().activity().pendingProposals();
-    }
-
-    @Override
-    public String getStateHash() {
-        return status().applied().hash();
-    }
-
-    @Override
-    public int getFeatureLevel() {
-        return status().featureLevel();
-    }
-
-    @Override
-    public long getDowntimeMaxMillis() {
-        return status().downtimeMax().toMillis();
-    }
-
-    @Override
-    public long getAgreedIndex() {
-        return status().applied().agreedIndex();
-    }
-
-    @Override
-    public long getUptimeMillis() {
-        return status().activity().uptimeMillis();
-    }
-
     @Override
     public String[] verify() {
-        StorageReport report = operation(() -> view.verify());
+        StorageReport report = operation(() -> cluster().verify());
         List<String> lines = new ArrayList<>();
         for (FileCheck file : report.files()) {
             lines.add(String.join(
@@ -333,42 +92,97 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
     }
 
     @Override
+    public List<String> check() {
+        voidOperation(management.monitoring()::statusNow);
+        return getChecks();
+    }
+
+    @Override
     public String getBackupProgress() {
-        return backupProgress;
+        return backupProgress.latest;
     }
 
     @Override
     public String backup(String directory) {
-        try {
-            return operation(() -> view.backup(Path.of(directory), progress -> backupProgress = progress));
-        } finally {
-            backupProgress = "";
-        }
+        return backupProgress.track(progress -> cluster().backup(Path.of(directory), progress));
+    }
+
+    @Override
+    public String getRestoreProgress() {
+        return restoreProgress.latest;
+    }
+
+    @Override
+    public String restore(String directory, String ifNotEmpty) {
+        return load(directory, () -> Selection.ALL, ifNotEmpty);
+    }
+
+    @Override
+    public String restoreQueue(String directory, String queue, String newName, String ifNotEmpty) {
+        return load(directory, () -> new Selection(queue, null, Arguments.optional(newName)), ifNotEmpty);
+    }
+
+    @Override
+    public String restoreMap(String directory, String map, String newName, String ifNotEmpty) {
+        return load(directory, () -> new Selection(null, map, Arguments.optional(newName)), ifNotEmpty);
+    }
+
+    @Override
+    public String importLines(String file, String ifNotEmpty) {
+        return restoreProgress.track(
+                progress -> cluster().importLines(Path.of(file), Arguments.append(ifNotEmpty), progress));
     }
 
     @Override
     public String upgrade() {
-        return operation(() -> view.upgrade(false));
+        return operation(() -> cluster().upgrade(false));
+    }
+
+    @Override
+    public String upgradeWithoutAbsent() {
+        return operation(() -> cluster().upgrade(true));
+    }
+
+    @Override
+    public String forceRecover(String confirmation) {
+        return operation(() -> cluster().forceRecover(Arguments.confirmed(confirmation)));
     }
 
     @Override
     public String promote(String nodeId) {
-        return operation(() -> view.promote(new NodeId(nodeId)));
+        return operation(() -> cluster().promote(nodeId));
     }
 
     @Override
     public String remove(String nodeId) {
-        return operation(() -> view.remove(new NodeId(nodeId)));
+        return operation(() -> cluster().remove(nodeId));
     }
 
     @Override
     public String changeReplicationQuorum(String quorum) {
-        return operation(() -> view.replicationQuorum(Quorums.parse(quorum)));
+        return operation(() -> cluster().setQuorum(quorum));
     }
 
     @Override
     public String transferLeadership(String nodeId) {
-        return operation(() -> view.transferLeadership(nodeId.isEmpty() ? null : new NodeId(nodeId))
-                .summary());
+        return operation(() -> cluster().transferLeadership(nodeId).summary());
+    }
+
+    private String load(String directory, Supplier<Selection> selection, String ifNotEmpty) {
+        return restoreProgress.track(progress ->
+                cluster().restore(Path.of(directory), selection.get(), Arguments.append(ifNotEmpty), progress));
+    }
+
+    /** The latest progress message of a long operation. */
+    private static final class Progress {
+        volatile String latest = "";
+
+        String track(Function<Consumer<String>, String> body) {
+            try {
+                return operation(() -> body.apply(message -> latest = message));
+            } finally {
+                latest = "";
+            }
+        }
     }
 }

@@ -1,14 +1,15 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -30,8 +31,9 @@ final class NodeBeans implements AutoCloseable {
         Runnable register(String objectName, Class<?> type, Object bean);
     }
 
-    private final NodeView view;
-    private final Supplier<List<String>> refusedFiles;
+    private final Management management;
+    private final Monitoring monitoring;
+    private final Readings readings;
     private final Registry registry;
     private final NotificationListeners listeners;
     private final NodeNotifications notifications;
@@ -40,15 +42,17 @@ final class NodeBeans implements AutoCloseable {
     private volatile @Nullable Thread worker;
     private boolean closed;
 
-    NodeBeans(NodeView view, Supplier<List<String>> refusedFiles, Registry registry) {
-        this.view = view;
-        this.refusedFiles = refusedFiles;
+    NodeBeans(Management management, Registry registry) {
+        this.management = management;
+        this.monitoring = management.monitoring();
+        this.readings = new Readings(monitoring);
         this.registry = registry;
-        this.listeners = new NotificationListeners("ngrid-" + view.status().node() + "-jmx");
-        this.notifications =
-                new NodeNotifications("io.ngrid:type=Node,node=" + view.status().node(), listeners::send);
+        this.listeners =
+                new NotificationListeners("ngrid-" + monitoring.status().node() + "-jmx");
+        this.notifications = new NodeNotifications(
+                "io.ngrid:type=Node,node=" + monitoring.status().node(), listeners::send);
         thread = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread created = new Thread(task, "ngrid-" + view.status().node() + "-management");
+            Thread created = new Thread(task, "ngrid-" + monitoring.status().node() + "-management");
             created.setDaemon(true);
             worker = created;
             return created;
@@ -71,23 +75,23 @@ final class NodeBeans implements AutoCloseable {
         if (closed) {
             return;
         }
-        NodeStatus status = view.status();
+        NodeStatus status = monitoring.status();
         String node = "node=" + status.node();
         Set<String> current = new HashSet<>();
-        ensureRegistered(
-                current, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, listeners));
+        ensureRegistered(current, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(management, listeners));
+        ensureRegistered(current, "type=Cluster," + node, ClusterMXBean.class, () -> new ClusterBean(management));
         notifications.update(status);
         for (NodeStatus.PeerView peer : status.peers()) {
             String name = "type=Peer," + node + ",peer=" + peer.node();
-            ensureRegistered(current, name, PeerMXBean.class, () -> new PeerBean(view, peer.node()));
+            ensureRegistered(current, name, PeerMXBean.class, () -> new PeerBean(monitoring, peer.node()));
         }
         for (NodeStatus.QueueView queue : status.queues()) {
             String name = "type=Queue," + node + ",name=" + queue.name();
-            ensureRegistered(current, name, QueueMXBean.class, () -> new QueueBean(view, queue.name()));
+            ensureRegistered(current, name, QueueMXBean.class, () -> new QueueBean(management, readings, queue.name()));
         }
         for (NodeStatus.MapView map : status.maps()) {
             String name = "type=Map," + node + ",name=" + map.name();
-            ensureRegistered(current, name, MapMXBean.class, () -> new MapBean(view, map.name()));
+            ensureRegistered(current, name, MapMXBean.class, () -> new MapBean(management, readings, map.name()));
         }
         Set<String> obsolete = new HashSet<>(registered.keySet());
         obsolete.removeAll(current);

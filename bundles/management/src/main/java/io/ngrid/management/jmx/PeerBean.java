@@ -1,28 +1,37 @@
 package io.ngrid.management.jmx;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.management.LatencyInfo;
 import io.ngrid.management.PeerMXBean;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 
 /** The MXBean of a peer. */
 final class PeerBean extends DescribedMBean implements PeerMXBean {
-    private final NodeView view;
+    private final Monitoring monitoring;
     private final NodeId peer;
 
-    PeerBean(NodeView view, NodeId peer) {
+    PeerBean(Monitoring monitoring, NodeId peer) {
         super(PeerMXBean.class);
-        this.view = view;
+        this.monitoring = monitoring;
         this.peer = peer;
     }
 
     private NodeStatus.PeerView peerView() {
-        for (NodeStatus.PeerView candidate : view.status().peers()) {
+        for (NodeStatus.PeerView candidate : monitoring.status().peers()) {
             if (candidate.node().equals(peer)) {
                 return candidate;
             }
         }
         throw new IllegalStateException("the peer " + peer + " is no longer known");
+    }
+
+    private NodeSummary summary() {
+        return monitoring.nodes().stream()
+                .filter(node -> node.node().equals(peer.value()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the peer " + peer + " is no longer known"));
     }
 
     @Override
@@ -108,5 +117,25 @@ final class PeerBean extends DescribedMBean implements PeerMXBean {
     @Override
     public long getSilentMillis() {
         return peerView().silentMillis();
+    }
+
+    @Override
+    public LatencyInfo getAckLatency() {
+        return OpenData.of(summary().acks());
+    }
+
+    @Override
+    public LatencyInfo getFsyncLatency() {
+        return OpenData.of(summary().fsyncs());
+    }
+
+    @Override
+    public long getDiskFreeBytes() {
+        return summary().diskFreeBytes();
+    }
+
+    @Override
+    public String getCertificateExpiry() {
+        return OpenData.time(summary().certificateExpiryMillis());
     }
 }

@@ -1,30 +1,44 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.ElementState;
+import io.ngrid.management.ElementInfo;
+import io.ngrid.management.ElementPageInfo;
 import io.ngrid.management.QueueMXBean;
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import io.ngrid.spi.view.TextOperations;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The MXBean of a queue. Attributes never block; operations wait for the cluster. */
 final class QueueBean extends DescribedMBean implements QueueMXBean {
-    private final NodeView view;
+    private static final int PAGE = 100;
+
+    /** The feature level from which elements can be listed with their content. */
+    private static final int ELEMENTS_LEVEL = 7;
+
+    private final Management management;
+    private final Readings readings;
     private final String name;
 
-    QueueBean(NodeView view, String name) {
+    QueueBean(Management management, Readings readings, String name) {
         super(QueueMXBean.class);
-        this.view = view;
+        this.management = management;
+        this.readings = readings;
         this.name = name;
     }
 
     private NodeStatus.QueueView applied() {
-        for (NodeStatus.QueueView candidate : view.status().queues()) {
-            if (candidate.name().equals(name)) {
-                return candidate;
-            }
-        }
-        throw new IllegalStateException("the queue " + name + " no longer exists");
+        return readings.queue(name);
+    }
+
+    private QueueOperations queues() {
+        return management.queues(Caller.actor());
     }
 
     @Override
@@ -133,43 +147,168 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public boolean isPaused() {
+        return applied().paused();
+    }
+
+    @Override
+    public int getConsumerCount() {
+        return readings.queueSummary(name).consumers();
+    }
+
+    @Override
+    public List<String> getConsumers() {
+        return readings.consumers(name).stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public long getHandlingP99Micros() {
+        return readings.queueSummary(name).handlingP99Micros();
+    }
+
+    @Override
+    public int getMaxDeliveries() {
+        return Objects.requireNonNullElse(
+                applied().settings().maxDeliveries(), DeliverySettings.DEFAULT_MAX_DELIVERIES);
+    }
+
+    @Override
+    public long getElementTtlMillis() {
+        return Objects.requireNonNullElse(applied().settings().elementTtl(), Duration.ZERO)
+                .toMillis();
+    }
+
+    @Override
+    public long getCapacityBytes() {
+        return Objects.requireNonNullElse(applied().settings().capacityBytes(), -1L);
+    }
+
+    @Override
+    public boolean isStrictOrder() {
+        return Objects.requireNonNullElse(applied().settings().strict(), false);
+    }
+
+    @Override
     public boolean offerText(String text) {
-        return operation(() -> new TextOperations(view.node()).offer(name, text));
+        return operation(() -> queues().offer(name, text));
     }
 
     @Override
     public @Nullable String pollText() {
-        return operation(() -> new TextOperations(view.node()).poll(name));
+        return operation(() -> queues().poll(name));
     }
 
     @Override
     public @Nullable String peekText() {
-        return operation(() -> new TextOperations(view.node()).peek(name));
+        return operation(() -> queues().peek(name));
     }
 
     @Override
     public long redrive(long max) {
-        return operation(() -> new TextOperations(view.node()).redrive(name, max));
+        return operation(() -> queues().redrive(name, max));
     }
 
     @Override
     public List<String> browse(long offset, int max) {
-        return operation(() -> new TextOperations(view.node()).browse(name, offset, max));
+        return operation(() -> queues().browse(name, offset, max));
     }
 
     @Override
     public void purge() {
-        operation(() -> {
-            new TextOperations(view.node()).purge(name);
-            return true;
-        });
+        voidOperation(() -> queues().purge(name));
     }
 
     @Override
     public void delete(boolean force) {
-        operation(() -> {
-            view.node().deleteQueue(name, force);
-            return true;
-        });
+        voidOperation(() -> queues().delete(name, force));
+    }
+
+    @Override
+    public List<String> showSettings() {
+        return operation(() -> Lines.settings(queues().settings(name)));
+    }
+
+    @Override
+    public String changeSettings(String settings) {
+        return operation(() -> queues().set(name, Arguments.settings(settings)));
+    }
+
+    @Override
+    public String pause() {
+        return operation(() -> queues().pause(name));
+    }
+
+    @Override
+    public String resume() {
+        return operation(() -> queues().resume(name));
+    }
+
+    @Override
+    public List<String> showDeadLetters(long fromSequence) {
+        if (management.monitoring().status().featureLevel() >= ELEMENTS_LEVEL) {
+            return showElements(ElementState.DEAD.name(), fromSequence);
+        }
+        List<DeadLetter> letters = operation(() -> queues().deadLetters(name, fromSequence, PAGE + 1));
+        return Lines.page(
+                letters.stream().limit(PAGE).map(Lines::of).toList(),
+                letters.size() > PAGE ? letters.get(PAGE).sequence() : -1);
+    }
+
+    @Override
+    public List<String> showElements(String state, long fromSequence) {
+        QueueOperations.Page page =
+                operation(() -> queues().elements(name, Arguments.state(state), fromSequence, PAGE));
+        return Lines.page(page.elements().stream().map(Lines::of).toList(), page.next());
+    }
+
+    @Override
+    public String showElement(long sequence) {
+        return operation(() -> Lines.text(queues().element(name, sequence)));
+    }
+
+    @Override
+    public ElementPageInfo readElements(String state, long fromSequence, int max) {
+        return operation(() -> OpenData.of(queues().elements(name, Arguments.state(state), fromSequence, max)));
+    }
+
+    @Override
+    public ElementInfo readElement(long sequence) {
+        return operation(() -> OpenData.of(queues().element(name, sequence)));
+    }
+
+    @Override
+    public String retryElement(long sequence) {
+        return operation(() -> queues().retryElement(name, sequence));
+    }
+
+    @Override
+    public String deliverElement(long sequence) {
+        return operation(() -> queues().deliverElement(name, sequence));
+    }
+
+    @Override
+    public String deleteElement(long sequence) {
+        return operation(() -> queues().deleteElement(name, sequence));
+    }
+
+    @Override
+    public String moveElement(long sequence, String targetQueue) {
+        return operation(() -> queues().moveElement(name, sequence, targetQueue));
+    }
+
+    @Override
+    public List<String> showEvents() {
+        return Lines.page(
+                management.monitoring().events(ClusterBean.ALL_EVENTS).stream()
+                        .filter(this::isAboutQueue)
+                        .map(Lines::of)
+                        .toList(),
+                -1);
+    }
+
+    /** A map or node can have the same name as the queue. */
+    private boolean isAboutQueue(ClusterEvent event) {
+        return (event.action().startsWith("queue-") && event.target().equals(name))
+                || event.target().startsWith(name + "#");
     }
 }

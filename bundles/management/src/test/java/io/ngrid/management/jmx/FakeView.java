@@ -12,9 +12,12 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
@@ -22,8 +25,8 @@ import io.ngrid.spi.view.Transferred;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +40,13 @@ final class FakeView implements NodeView {
     }
 
     /** The voters other than this node. */
-    final List<NodeId> voters = new ArrayList<>();
+    final List<NodeId> voters = new CopyOnWriteArrayList<>();
 
-    final List<NodeStatus.PeerView> peers = new ArrayList<>();
-    final List<NodeStatus.QueueView> queues = new ArrayList<>();
-    final List<NodeStatus.MapView> maps = new ArrayList<>();
+    final List<NodeStatus.PeerView> peers = new CopyOnWriteArrayList<>();
+    final List<NodeStatus.QueueView> queues = new CopyOnWriteArrayList<>();
+    final List<NodeStatus.MapView> maps = new CopyOnWriteArrayList<>();
+    final List<NodeReport> reports = new CopyOnWriteArrayList<>();
+    final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
     volatile Runnable onStatus = () -> {};
     volatile Runnable onBackup = () -> {};
 
@@ -145,12 +150,14 @@ final class FakeView implements NodeView {
 
     @Override
     public String restore(Path backup, Selection selection, boolean append, Consumer<String> progress) {
-        throw new UnsupportedOperationException();
+        progress.accept("loaded 1 of 2 queues");
+        onBackup.run();
+        return backup + " " + selection + " append=" + append;
     }
 
     @Override
     public String importLines(Path file, boolean append, Consumer<String> progress) {
-        throw new UnsupportedOperationException();
+        return file + " append=" + append;
     }
 
     @Override
@@ -168,7 +175,7 @@ final class FakeView implements NodeView {
 
     @Override
     public String forceRecover(boolean really) {
-        throw new IllegalStateException("the cluster has a leader, node-3: there is no need");
+        return really ? "recovered" : "dry run";
     }
 
     @Override
@@ -184,6 +191,22 @@ final class FakeView implements NodeView {
     @Override
     public String replicationQuorum(int value) {
         return "W = " + value;
+    }
+
+    @Override
+    public List<NodeReport> reports() {
+        return reports;
+    }
+
+    @Override
+    public List<ClusterEvent> events() {
+        return events;
+    }
+
+    @Override
+    public void audit(Actor actor, String action, String target, boolean succeeded, String result) {
+        events.add(
+                0, new ClusterEvent(1_000, "node-1", actor.user(), actor.channel(), action, target, succeeded, result));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
+import io.ngrid.management.service.ManagementService;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
@@ -33,6 +34,7 @@ import javax.management.JMX;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
+import javax.management.MBeanParameterInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -43,7 +45,8 @@ class NodeBeansTest {
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final FakeView view = new FakeView();
     private final List<String> refused = List.of("io.ngrid.node.cfg: port = 74oo is not allowed");
-    private final NodeBeans beans = new NodeBeans(view, () -> refused, (objectName, type, bean) -> {
+    private final ManagementService management = new ManagementService(view, () -> refused);
+    private final NodeBeans beans = new NodeBeans(management, (objectName, type, bean) -> {
         try {
             ObjectName name = new ObjectName(objectName);
             server.registerMBean(bean, name);
@@ -62,6 +65,7 @@ class NodeBeansTest {
     @AfterEach
     void close() throws Exception {
         beans.close();
+        management.close();
         assertThat(names()).isEmpty();
     }
 
@@ -87,6 +91,7 @@ class NodeBeansTest {
         beans.refresh();
         assertThat(names())
                 .containsExactlyInAnyOrder(
+                        "io.ngrid:node=node-1,type=Cluster",
                         "io.ngrid:node=node-1,type=Node",
                         "io.ngrid:node=node-1,peer=node-2,type=Peer",
                         "io.ngrid:name=orders,node=node-1,type=Queue",
@@ -168,6 +173,14 @@ class NodeBeansTest {
             }
             for (MBeanOperationInfo operation : info.getOperations()) {
                 assertThat(operation.getDescription()).as(operation.getName()).endsWith(".");
+                for (MBeanParameterInfo parameter : operation.getSignature()) {
+                    assertThat(parameter.getName()).as(operation.getName()).doesNotMatch("(p|arg)\\d");
+                    assertThat(parameter.getDescription())
+                            .as(operation.getName())
+                            .endsWith(".");
+                    // JConsole disables an operation with a parameter that it cannot read from a text field.
+                    assertThat(parameter.getType()).isIn("java.lang.String", "long", "int", "boolean");
+                }
             }
         }
         MBeanInfo queue = server.getMBeanInfo(new ObjectName("io.ngrid:type=Queue,node=node-1,name=orders"));
@@ -274,7 +287,7 @@ class NodeBeansTest {
         CountDownLatch release = new CountDownLatch(1);
         AtomicBoolean closed = new AtomicBoolean();
         view.onStatus = () -> {
-            if (Thread.currentThread() != closer) {
+            if (Thread.currentThread().getName().equals("ngrid-node-1-management")) {
                 busy.countDown();
                 awaitUninterruptibly(release);
             }
@@ -366,7 +379,7 @@ class NodeBeansTest {
     @Test
     void namesAndStopsItsThread() throws Exception {
         for (int i = 0; i < 100; i++) { // an executor reports termination just before its thread ends
-            NodeBeans instance = new NodeBeans(view, () -> refused, (objectName, type, bean) -> () -> {});
+            NodeBeans instance = new NodeBeans(management, (objectName, type, bean) -> () -> {});
             instance.start();
             assertThat(threads()).contains("ngrid-node-1-management");
             instance.close();

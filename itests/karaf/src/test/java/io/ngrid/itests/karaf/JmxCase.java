@@ -8,8 +8,16 @@ import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Dictionary;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -18,9 +26,11 @@ import javax.management.InstanceNotFoundException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
+import javax.management.MBeanParameterInfo;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.RuntimeMBeanException;
+import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.OpenType;
 import javax.management.remote.JMXConnector;
 import org.apache.karaf.itests.KarafTestSupport;
@@ -38,9 +48,12 @@ import org.ops4j.pax.exam.spi.reactors.PerSuite;
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class JmxCase extends KarafTestSupport {
+    private static final String CLUSTER = "io.ngrid:type=Cluster,node=node-1";
     private static final String NODE = "io.ngrid:type=Node,node=node-1";
     private static final String QUEUE = "io.ngrid:type=Queue,node=node-1,name=default";
     private static final String MAP = "io.ngrid:type=Map,node=node-1,name=default";
+    private static final Map<Class<?>, String> PRIMITIVES =
+            Map.of(Integer.class, "int", Long.class, "long", Boolean.class, "boolean");
 
     private JMXConnector connector;
     private MBeanServerConnection server;
@@ -60,6 +73,7 @@ public class JmxCase extends KarafTestSupport {
         connector = User.ADMIN.connect(getJmxServiceUrl());
         server = connector.getMBeanServerConnection();
         awaitRegistered(NODE);
+        awaitRegistered(CLUSTER);
         awaitRegistered(QUEUE);
         awaitRegistered(MAP);
     }
@@ -84,8 +98,7 @@ public class JmxCase extends KarafTestSupport {
     private static Object invoke(MBeanServerConnection to, String name, String operation, Object... arguments)
             throws Exception {
         String[] types = Arrays.stream(arguments)
-                .map(argument ->
-                        argument instanceof Integer ? "int" : argument instanceof Long ? "long" : "java.lang.String")
+                .map(argument -> PRIMITIVES.getOrDefault(argument.getClass(), "java.lang.String"))
                 .toArray(String[]::new);
         return to.invoke(new ObjectName(name), operation, arguments, types);
     }
@@ -170,7 +183,7 @@ public class JmxCase extends KarafTestSupport {
     public void operationsDeclareTheirImpact() throws Exception {
         for (MBeanOperationInfo operation :
                 server.getMBeanInfo(new ObjectName(QUEUE)).getOperations()) {
-            boolean reads = List.of("browse", "peekText").contains(operation.getName());
+            boolean reads = operation.getName().matches("browse|peekText|show.*|read.*");
             assertEquals(
                     operation.getName(),
                     reads ? MBeanOperationInfo.INFO : MBeanOperationInfo.ACTION,
@@ -238,11 +251,144 @@ public class JmxCase extends KarafTestSupport {
             assertNull(invoke(limited, QUEUE, "peekText"));
             String[] verified = (String[]) invoke(limited, NODE, "verify");
             assertTrue(verified[verified.length - 1].startsWith("verify: OK"));
+            assertArrayEquals(new String[] {"none"}, (String[]) invoke(limited, QUEUE, "showDeadLetters", 0L));
+            assertThrows(SecurityException.class, () -> invoke(limited, QUEUE, "pause"));
+            assertThrows(SecurityException.class, () -> invoke(limited, CLUSTER, "createQueue", "x", ""));
             assertThrows(SecurityException.class, () -> invoke(limited, QUEUE, "offerText", "x"));
             assertThrows(SecurityException.class, () -> invoke(limited, MAP, "putText", "k", "v"));
             assertThrows(SecurityException.class, () -> invoke(limited, NODE, "transferLeadership", ""));
         }
         assertNull(invoke(QUEUE, "pollText"));
+    }
+
+    /** Creates a queue and returns its object name. */
+    private String createQueue(String name, String settings) throws Exception {
+        assertEquals("created", invoke(CLUSTER, "createQueue", name, settings));
+        String queue = "io.ngrid:type=Queue,node=node-1,name=" + name;
+        awaitRegistered(queue);
+        return queue;
+    }
+
+    private String lines(String name, String operation, Object... arguments) throws Exception {
+        return String.join("\n", (String[]) invoke(name, operation, arguments));
+    }
+
+    private long firstSequence(String queue, String state) throws Exception {
+        CompositeData page = (CompositeData) invoke(queue, "readElements", state, 0L, 1);
+        return (long) ((CompositeData[]) page.get("elements"))[0].get("sequence");
+    }
+
+    @Test
+    public void inspectsAndChangesSingleElements() throws Exception {
+        String queue = createQueue("jmx-elements", "max.deliveries=1");
+        String other = createQueue("jmx-other", "");
+        try {
+            DistributedQueue<String> handle =
+                    getOsgiService(NGridNode.class).queue(QueueSettings.of("jmx-elements", "string"), Codecs.string());
+            handle.offer("poison");
+            handle.receive(Containers.TIMEOUT, Duration.ofMinutes(5))
+                    .orElseThrow()
+                    .reject("no such customer");
+            long dead = firstSequence(queue, "dead");
+            String letters = lines(queue, "showDeadLetters", 0L);
+            assertContains("sequence " + dead + ": 1 attempt, last on node-1", letters);
+            assertContains("reason: no such customer; content: poison", letters);
+            assertContains("\n\npoison", (String) invoke(queue, "showElement", dead));
+
+            invoke(queue, "retryElement", dead);
+            assertEquals("none", lines(queue, "showDeadLetters", 0L));
+            invoke(queue, "moveElement", firstSequence(queue, "ready"), "jmx-other");
+            long moved = firstSequence(other, "ready");
+            assertEquals("poison", ((CompositeData) invoke(other, "readElement", moved)).get("content"));
+            invoke(other, "deleteElement", moved);
+            RuntimeMBeanException gone =
+                    assertThrows(RuntimeMBeanException.class, () -> invoke(other, "showElement", moved));
+            assertEquals(IllegalArgumentException.class, gone.getCause().getClass());
+            assertContains(
+                    "queue jmx-other has no element with sequence " + moved,
+                    gone.getCause().getMessage());
+
+            handle.offerDelayed("later", Duration.ofDays(1));
+            invoke(queue, "deliverElement", firstSequence(queue, "delayed"));
+            invoke(queue, "pause");
+            await().atMost(Containers.TIMEOUT).until(() -> get(queue, "Paused"), Boolean.TRUE::equals);
+            assertNull(invoke(queue, "pollText"));
+            invoke(queue, "resume");
+            assertEquals("later", invoke(queue, "pollText"));
+        } finally {
+            invoke(queue, "delete", true);
+            invoke(other, "delete", true);
+        }
+        awaitUnregistered(queue);
+        awaitUnregistered(other);
+    }
+
+    @Test
+    public void changesSettingsAndRecordsTheUser() throws Exception {
+        String queue = createQueue("jmx-settings", "capacity=5; max.deliveries=2");
+        User manager = User.create("manager", "viewer");
+        try (JMXConnector login = manager.connect(getJmxServiceUrl())) {
+            assertEquals("changed", invoke(queue, "changeSettings", "element.ttl=1h"));
+            assertContains("element.ttl = 1h\nmax.deliveries = 2", lines(queue, "showSettings"));
+            await().atMost(Containers.TIMEOUT)
+                    .until(() -> get(queue, "ElementTtlMillis"), Long.valueOf(3_600_000)::equals);
+            assertEquals(2, get(queue, "MaxDeliveries"));
+
+            MBeanServerConnection limited = login.getMBeanServerConnection();
+            assertThrows(SecurityException.class, () -> invoke(limited, queue, "changeSettings", "capacity=1"));
+            invoke(limited, queue, "purge");
+            String events = lines(queue, "showEvents");
+            assertContains("queue-purge jmx-settings by " + manager.name() + " via JMX", events);
+            assertContains("queue-create jmx-settings by karaf via JMX", events);
+        } finally {
+            invoke(queue, "delete", true);
+        }
+        awaitUnregistered(queue);
+    }
+
+    /** An upgrade keeps the installed ACL files, which do not list the operations that it adds. */
+    @Test
+    public void operationsThatTheAclDoesNotListRequireAdmin() throws Exception {
+        try (JMXConnector login = User.create("manager", "viewer").connect(getJmxServiceUrl())) {
+            Set<String> allowed = new TreeSet<>();
+            for (String name : List.of(CLUSTER, NODE, QUEUE, MAP)) {
+                ObjectName bean = new ObjectName(name);
+                var acl = configurationAdmin.getConfiguration("jmx.acl.io.ngrid." + bean.getKeyProperty("type"), null);
+                Dictionary<String, Object> installed = acl.getProperties();
+                assertFalse(name, allowedOperations(login, bean).isEmpty());
+                try {
+                    Dictionary<String, Object> older = acl.getProperties();
+                    Arrays.stream(server.getMBeanInfo(bean).getOperations())
+                            .forEach(operation -> older.remove(operation.getName()));
+                    acl.update(older);
+                    allowed.addAll(allowedOperations(login, bean));
+                    assertEquals(
+                            server.getMBeanInfo(bean).getOperations().length,
+                            allowedOperations(connector, bean).size());
+                } finally {
+                    acl.update(installed);
+                }
+            }
+            assertEquals(Set.of("getText"), allowed); // every release's ACL lists it
+        }
+    }
+
+    private List<String> allowedOperations(JMXConnector login, ObjectName bean) throws Exception {
+        List<String> allowed = new ArrayList<>();
+        for (MBeanOperationInfo operation : server.getMBeanInfo(bean).getOperations()) {
+            String[] signature = Arrays.stream(operation.getSignature())
+                    .map(MBeanParameterInfo::getType)
+                    .toArray(String[]::new);
+            if ((boolean) login.getMBeanServerConnection()
+                    .invoke(
+                            new ObjectName("org.apache.karaf:type=security,area=jmx,name=root"),
+                            "canInvoke",
+                            new Object[] {bean.toString(), operation.getName(), signature},
+                            new String[] {"java.lang.String", "java.lang.String", String[].class.getName()})) {
+                allowed.add(operation.getName());
+            }
+        }
+        return allowed;
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.ngrid.management;
+
+import java.util.List;
+
+/** The JMX interface of the whole cluster. Each member is documented by its {@link Description}. */
+@Description("The whole cluster, as seen from this node. Start here. Attributes are available without a quorum.")
+public interface ClusterMXBean {
+    @Description("OK, or the number of findings.")
+    String getAttention();
+
+    @Description("What needs attention and what to do, the most severe first; at most 100.")
+    List<String> getFindings();
+
+    @Description("Findings as structured data.")
+    List<FindingInfo> getFindingData();
+
+    @Description(value = "Number of critical findings.", unit = "findings")
+    int getCriticalCount();
+
+    @Description(value = "Number of findings that are warnings.", unit = "findings")
+    int getWarningCount();
+
+    @Description("One line per node: state, 99th percentiles of the last minute, free disk and certificate expiry.")
+    List<String> getNodes();
+
+    @Description("Nodes as structured data.")
+    List<NodeInfo> getNodeData();
+
+    @Description("The earliest certificate expiry among the connected nodes, as an ISO 8601 time; empty without TLS.")
+    String getCertificateExpiry();
+
+    @Description("One line per queue, the largest backlog first. Dead-letter queues are counted with their queues.")
+    List<String> getQueues();
+
+    @Description("All queues, including dead-letter queues, as structured data.")
+    List<QueueInfo> getQueueData();
+
+    @Description("Names of the queues for which no connected node reports a consumer, except dead-letter queues.")
+    List<String> getQueuesWithoutConsumer();
+
+    @Description("One line per consuming bundle, node and queue.")
+    List<String> getConsumers();
+
+    @Description("Consumers as structured data.")
+    List<ConsumerInfo> getConsumerData();
+
+    @Description("The last 100 administrative changes, elections and membership changes, newest first.")
+    List<String> getEvents();
+
+    @Description(value = "Searches the last 1,000 events, and shows one line per match, newest first.", reads = true)
+    List<String> findEvents(
+            @Description("Text to find, such as a user, a queue or 'purge'; empty for all events.") String text);
+
+    @Description(value = "Returns events as structured data, newest first.", reads = true)
+    List<EventInfo> readEvents(@Description("Maximum number of events; the last 1,000 are kept.") int max);
+
+    @Description("Creates a queue on all nodes, even if it was deleted.")
+    String createQueue(
+            @Description("Name of the queue.") String name,
+            @Description(
+                            "Keys of a queue's configuration file, as in 'capacity=1000; max.deliveries=3'; empty for the defaults.")
+                    String settings);
+
+    @Description("Creates a map on all nodes, even if it was deleted.")
+    String createMap(
+            @Description("Name of the map.") String name,
+            @Description(
+                            "Keys of a map's configuration file, as in 'value.codec=bytes; ttl=1h'; empty for the defaults.")
+                    String settings);
+}

@@ -1,0 +1,31 @@
+package io.ngrid.management;
+
+/**
+ * An element of a queue. Its content and reason are untrusted text.
+ *
+ * @param sequence identifies it within its queue
+ * @param state READY, DELAYED, IN_FLIGHT or DEAD
+ * @param attempts the number of deliveries
+ * @param ageMillis the time since it was offered or became a dead letter; -1 if unknown
+ * @param remainingMillis the remaining delay or lease; -1 if it has neither
+ * @param node the node that holds it or last held it; may be empty
+ * @param reason why it became a dead letter; otherwise empty
+ * @param format TEXT, JSON or HEX
+ * @param content the element in that format
+ * @param sizeBytes the size of its encoded form
+ * @param truncated whether the content is incomplete
+ * @param note why the content is in hexadecimal; otherwise empty
+ */
+public record ElementInfo(
+        long sequence,
+        String state,
+        int attempts,
+        long ageMillis,
+        long remainingMillis,
+        String node,
+        String reason,
+        String format,
+        String content,
+        int sizeBytes,
+        boolean truncated,
+        String note) {}

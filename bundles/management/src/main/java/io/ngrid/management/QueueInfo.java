@@ -1,0 +1,33 @@
+package io.ngrid.management;
+
+/**
+ * The current figures of a queue.
+ *
+ * @param name its name
+ * @param source the queue whose dead letters it holds; empty for other queues
+ * @param codec the codec of its elements
+ * @param paused whether consumption is paused
+ * @param ready the elements that can be taken now
+ * @param delayed the elements whose delay has not elapsed
+ * @param inFlight the elements leased to consumers
+ * @param deadLetters its dead letters
+ * @param offeredPerSecond the rate of offers
+ * @param takenPerSecond the rate of polls and acknowledgements
+ * @param oldestMillis the age of the oldest element; 0 if there is none
+ * @param consumers the number of consuming bundles on all nodes
+ * @param handlingP99Micros the highest 99th percentile of handling time among them
+ */
+public record QueueInfo(
+        String name,
+        String source,
+        String codec,
+        boolean paused,
+        long ready,
+        long delayed,
+        long inFlight,
+        long deadLetters,
+        double offeredPerSecond,
+        double takenPerSecond,
+        long oldestMillis,
+        int consumers,
+        long handlingP99Micros) {}

@@ -1,0 +1,70 @@
+package io.ngrid.management.jmx;
+
+import io.ngrid.api.ElementState;
+import io.ngrid.api.Printable;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the text arguments of operations. Choices with consequences are words, because JConsole fills in
+ * {@code true} for a boolean.
+ */
+final class Arguments {
+    private static final String CONFIRMATION = "yes-lose-what-only-missing-nodes-have";
+
+    private Arguments() {}
+
+    /** Reads {@code key=value} pairs separated by semicolons or line breaks. Class lists contain commas. */
+    static Map<String, String> settings(String text) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        for (String pair : text.split("[;\\r\\n]", -1)) {
+            if (pair.isBlank()) {
+                continue;
+            }
+            int equals = pair.indexOf('=');
+            if (equals < 0) {
+                throw invalid("settings", pair.strip(), "key=value pairs separated by semicolons, or nothing");
+            }
+            String key = pair.substring(0, equals).strip();
+            if (settings.put(key, pair.substring(equals + 1).strip()) != null) {
+                throw new IllegalArgumentException("the setting " + Printable.value(key) + " is given twice");
+            }
+        }
+        return settings;
+    }
+
+    static ElementState state(String text) {
+        try {
+            return ElementState.valueOf(text.strip().toUpperCase(Locale.ROOT).replace('-', '_'));
+        } catch (IllegalArgumentException e) {
+            throw invalid("state", text, "ready, delayed, in-flight or dead");
+        }
+    }
+
+    static boolean append(String ifNotEmpty) {
+        return switch (ifNotEmpty.strip()) {
+            case "fail" -> false;
+            case "append" -> true;
+            default -> throw invalid("ifNotEmpty", ifNotEmpty, "fail or append");
+        };
+    }
+
+    static boolean confirmed(String confirmation) {
+        return switch (confirmation.strip()) {
+            case "" -> false;
+            case CONFIRMATION -> true;
+            default -> throw invalid("confirmation", confirmation, "nothing for a dry run, or " + CONFIRMATION);
+        };
+    }
+
+    static @Nullable String optional(String text) {
+        return text.isBlank() ? null : text.strip();
+    }
+
+    private static IllegalArgumentException invalid(String parameter, String value, String allowed) {
+        return new IllegalArgumentException(
+                parameter + " '" + Printable.value(value) + "' is not allowed; allowed: " + allowed);
+    }
+}

@@ -1,0 +1,152 @@
+package io.ngrid.management.jmx;
+
+import io.ngrid.management.ClusterMXBean;
+import io.ngrid.management.ConsumerInfo;
+import io.ngrid.management.EventInfo;
+import io.ngrid.management.FindingInfo;
+import io.ngrid.management.NodeInfo;
+import io.ngrid.management.QueueInfo;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.QueueSummary;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The MXBean of the whole cluster. */
+final class ClusterBean extends DescribedMBean implements ClusterMXBean {
+    static final int ALL_EVENTS = 1_000;
+    private static final int RECENT_EVENTS = 100;
+
+    private final Management management;
+    private final Monitoring monitoring;
+
+    ClusterBean(Management management) {
+        super(ClusterMXBean.class);
+        this.management = management;
+        monitoring = management.monitoring();
+    }
+
+    @Override
+    public String getAttention() {
+        List<Finding> findings = monitoring.findings();
+        int critical = count(findings, Finding.Severity.CRITICAL);
+        return findings.isEmpty()
+                ? "OK"
+                : critical + " critical, " + Lines.count(findings.size() - critical, "warning") + "; see Findings";
+    }
+
+    @Override
+    public List<String> getFindings() {
+        return monitoring.findings().stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<FindingInfo> getFindingData() {
+        return monitoring.findings().stream().map(OpenData::of).toList();
+    }
+
+    @Override
+    public int getCriticalCount() {
+        return count(monitoring.findings(), Finding.Severity.CRITICAL);
+    }
+
+    @Override
+    public int getWarningCount() {
+        return count(monitoring.findings(), Finding.Severity.WARNING);
+    }
+
+    @Override
+    public List<String> getNodes() {
+        return monitoring.nodes().stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<NodeInfo> getNodeData() {
+        return monitoring.nodes().stream().map(OpenData::of).toList();
+    }
+
+    @Override
+    public String getCertificateExpiry() {
+        return OpenData.time(monitoring.nodes().stream()
+                .mapToLong(NodeSummary::certificateExpiryMillis)
+                .filter(expiry -> expiry != 0)
+                .min()
+                .orElse(0));
+    }
+
+    @Override
+    public List<String> getQueues() {
+        return sourceQueues()
+                .sorted(Comparator.comparingLong(QueueSummary::ready).reversed())
+                .map(Lines::of)
+                .toList();
+    }
+
+    @Override
+    public List<QueueInfo> getQueueData() {
+        return monitoring.queues().stream().map(OpenData::of).toList();
+    }
+
+    @Override
+    public List<String> getQueuesWithoutConsumer() {
+        return sourceQueues()
+                .filter(queue -> queue.consumers() == 0)
+                .map(QueueSummary::name)
+                .toList();
+    }
+
+    @Override
+    public List<String> getConsumers() {
+        return monitoring.consumers().stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<ConsumerInfo> getConsumerData() {
+        return monitoring.consumers().stream().map(OpenData::of).toList();
+    }
+
+    @Override
+    public List<String> getEvents() {
+        return monitoring.events(RECENT_EVENTS).stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<String> findEvents(String text) {
+        String wanted = text.strip().toLowerCase(Locale.ROOT);
+        return Lines.page(
+                monitoring.events(ALL_EVENTS).stream()
+                        .map(Lines::of)
+                        .filter(line -> line.toLowerCase(Locale.ROOT).contains(wanted))
+                        .toList(),
+                -1);
+    }
+
+    @Override
+    public List<EventInfo> readEvents(int max) {
+        return operation(() -> monitoring.events(max).stream().map(OpenData::of).toList());
+    }
+
+    @Override
+    public String createQueue(String name, String settings) {
+        return operation(() -> management.queues(Caller.actor()).create(name, Arguments.settings(settings)));
+    }
+
+    @Override
+    public String createMap(String name, String settings) {
+        return operation(() -> management.maps(Caller.actor()).create(name, Arguments.settings(settings)));
+    }
+
+    private Stream<QueueSummary> sourceQueues() {
+        return monitoring.queues().stream().filter(queue -> queue.source().isEmpty());
+    }
+
+    private static int count(List<Finding> findings, Finding.Severity severity) {
+        return (int) findings.stream()
+                .filter(finding -> finding.severity() == severity)
+                .count();
+    }
+}

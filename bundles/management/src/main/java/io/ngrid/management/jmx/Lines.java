@@ -1,0 +1,196 @@
+package io.ngrid.management.jmx;
+
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.MapOperations;
+import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Latency;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Formats results for people. JConsole shows composite data one row at a time, but an array of strings at once. It
+ * uses a proportional font, so each figure has a label instead of a column.
+ */
+final class Lines {
+    private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
+
+    private Lines() {}
+
+    static String of(Finding finding) {
+        return Printable.of(finding.severity() + ": " + finding.summary() + " " + finding.advice());
+    }
+
+    static String of(NodeSummary node) {
+        StringJoiner line = new StringJoiner("; ", node.node() + ": ", "");
+        line.add(node.state() + (node.reason().isEmpty() ? "" : " (" + node.reason() + ")"));
+        addP99(line, "fsync", node.fsyncs());
+        addP99(line, "ack", node.acks());
+        addP99(line, "write", node.writes());
+        addP99(line, "read", node.reads());
+        if (node.lagEntries() > 0) {
+            line.add("lag " + count(node.lagEntries()));
+        }
+        if (!node.disk().toString().isEmpty()) {
+            line.add("disk " + node.disk()
+                    + (node.diskFreeBytes() < 0 ? "" : ", " + bytes(node.diskFreeBytes()) + " free"));
+        }
+        if (node.certificateExpiryMillis() != 0) {
+            line.add("certificate expires " + OpenData.time(node.certificateExpiryMillis()));
+        }
+        return Printable.of(line);
+    }
+
+    static String of(QueueSummary queue) {
+        StringJoiner line = new StringJoiner("; ", queue.name() + ": ", "");
+        if (queue.paused()) {
+            line.add("PAUSED");
+        }
+        line.add(count(queue.ready()) + " ready");
+        addCount(line, queue.delayed(), "delayed");
+        addCount(line, queue.inFlight(), "in flight");
+        addCount(line, queue.dead(), "dead");
+        line.add(queue.consumers() == 0 ? "no consumer" : count(queue.consumers(), "consumer"));
+        line.add(String.format(
+                Locale.ROOT, "in %,.1f/s, out %,.1f/s", queue.offeredPerSecond(), queue.takenPerSecond()));
+        if (queue.oldestMillis() > 0) {
+            line.add("oldest " + duration(queue.oldestMillis()));
+        }
+        return line.toString();
+    }
+
+    static String of(ConsumerReport consumer) {
+        StringJoiner line = new StringJoiner("; ", consumer.queue() + ": ", "");
+        line.add((consumer.bundle().isEmpty() ? "plain Java" : consumer.bundle()) + " on " + consumer.node());
+        addP99(line, "handling", consumer.handling());
+        line.add("idle " + duration(consumer.idleMillis()));
+        return Printable.of(line);
+    }
+
+    static String of(ClusterEvent event) {
+        String actor =
+                event.channel() == Actor.Channel.CLUSTER ? "" : " by " + event.user() + " via " + event.channel();
+        return Printable.of(OpenData.time(event.timeMillis()) + " " + event.action() + " " + event.target() + actor
+                + " on " + event.node() + (event.succeeded() ? "" : " FAILED")
+                + (event.result().isEmpty() ? "" : ": " + event.result()));
+    }
+
+    static String of(DeadLetter letter) {
+        return Printable.of("sequence " + letter.sequence() + ": "
+                + facts(letter.attempts(), letter.age().toMillis(), -1, letter.node(), letter.reason()));
+    }
+
+    static String of(ElementView element) {
+        Content content = element.content();
+        return Printable.of("sequence " + element.sequence() + ": " + facts(element) + "; content: " + content.text()
+                + (content.truncated() ? "..." : ""));
+    }
+
+    /** The lines of a page, followed by where the next one starts. */
+    static List<String> page(List<String> lines, long next) {
+        if (lines.isEmpty() && next < 0) {
+            return List.of("none");
+        }
+        return next < 0
+                ? lines
+                : Stream.concat(lines.stream(), Stream.of("more from sequence " + next))
+                        .toList();
+    }
+
+    static List<String> settings(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> Printable.of(setting.getKey() + " = " + setting.getValue()))
+                .toList();
+    }
+
+    /** An element with all of its content, on several lines. */
+    static String text(ElementView element) {
+        return text(
+                "sequence " + element.sequence() + ", " + element.state() + "\n" + Printable.of(facts(element)),
+                element.content());
+    }
+
+    static String text(MapOperations.Entry entry) {
+        return text("key " + Printable.value(entry.key()) + ", version " + entry.version(), entry.value());
+    }
+
+    private static String text(String heading, Content content) {
+        return heading + "\n" + bytes(content.sizeBytes()) + ", shown as " + content.format()
+                + (content.truncated() ? ", truncated" : "")
+                + (content.note().isEmpty() ? "" : "\n" + Printable.of(content.note())) + "\n\n"
+                + content.text().lines().map(Printable::of).collect(Collectors.joining("\n"));
+    }
+
+    private static String facts(ElementView element) {
+        return facts(
+                element.attempts(), element.ageMillis(), element.remainingMillis(), element.node(), element.reason());
+    }
+
+    private static String facts(int attempts, long ageMillis, long remainingMillis, String node, String reason) {
+        StringJoiner facts = new StringJoiner("; ");
+        facts.add(count(attempts, "attempt") + (node.isEmpty() ? "" : ", last on " + node));
+        if (ageMillis >= 0) {
+            facts.add("age " + duration(ageMillis));
+        }
+        if (remainingMillis >= 0) {
+            facts.add(duration(remainingMillis) + " left");
+        }
+        if (!reason.isEmpty()) {
+            facts.add("reason: " + reason);
+        }
+        return facts.toString();
+    }
+
+    private static void addP99(StringJoiner line, String label, Latency latency) {
+        if (latency.samples() > 0) {
+            line.add(String.format(Locale.ROOT, "%s p99 %,.1f ms", label, latency.p99Micros() / 1000.0));
+        }
+    }
+
+    private static void addCount(StringJoiner line, long count, String label) {
+        if (count > 0) {
+            line.add(count(count) + " " + label);
+        }
+    }
+
+    static String count(long count, String noun) {
+        return count(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    private static String count(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    private static String duration(long millis) {
+        Duration duration = Duration.ofMillis(millis);
+        if (duration.toDays() >= 2) {
+            return duration.toDays() + " d";
+        }
+        if (duration.toHours() >= 2) {
+            return duration.toHours() + " h";
+        }
+        return duration.toMinutes() >= 2 ? duration.toMinutes() + " min" : duration.toSeconds() + " s";
+    }
+
+    private static String bytes(long bytes) {
+        int unit = 0;
+        double scaled = (double) bytes;
+        while (scaled >= 1024 && unit < BYTE_UNITS.length - 1) {
+            scaled /= 1024;
+            unit++;
+        }
+        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", scaled, BYTE_UNITS[unit]);
+    }
+}

@@ -1,0 +1,122 @@
+package io.ngrid.management.jmx;
+
+import io.ngrid.management.ConsumerInfo;
+import io.ngrid.management.ElementInfo;
+import io.ngrid.management.ElementPageInfo;
+import io.ngrid.management.EventInfo;
+import io.ngrid.management.FindingInfo;
+import io.ngrid.management.LatencyInfo;
+import io.ngrid.management.NodeInfo;
+import io.ngrid.management.QueueInfo;
+import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Latency;
+import java.time.Instant;
+
+/** Converts the results of the management service to the records that the MXBeans expose as composite data. */
+final class OpenData {
+    private OpenData() {}
+
+    static LatencyInfo of(Latency latency) {
+        return new LatencyInfo(
+                latency.samples(), latency.p50Micros(), latency.p90Micros(), latency.p99Micros(), latency.maxMicros());
+    }
+
+    static FindingInfo of(Finding finding) {
+        return new FindingInfo(
+                finding.severity().name(),
+                finding.code(),
+                finding.subject().name(),
+                finding.name(),
+                finding.summary(),
+                finding.advice());
+    }
+
+    static NodeInfo of(NodeSummary node) {
+        return new NodeInfo(
+                node.node(),
+                node.address(),
+                node.state(),
+                node.reason(),
+                node.leader(),
+                node.role().toString(),
+                node.version(),
+                node.lagEntries(),
+                node.disk().toString(),
+                node.reportAgeMillis(),
+                of(node.writes()),
+                of(node.reads()),
+                of(node.fsyncs()),
+                of(node.acks()),
+                node.diskFreeBytes(),
+                node.diskTotalBytes(),
+                time(node.certificateExpiryMillis()),
+                node.consumers());
+    }
+
+    static QueueInfo of(QueueSummary queue) {
+        return new QueueInfo(
+                queue.name(),
+                queue.source(),
+                queue.codec(),
+                queue.paused(),
+                queue.ready(),
+                queue.delayed(),
+                queue.inFlight(),
+                queue.dead(),
+                queue.offeredPerSecond(),
+                queue.takenPerSecond(),
+                queue.oldestMillis(),
+                queue.consumers(),
+                queue.handlingP99Micros());
+    }
+
+    static ConsumerInfo of(ConsumerReport consumer) {
+        return new ConsumerInfo(
+                consumer.queue(), consumer.node(), consumer.bundle(), consumer.idleMillis(), of(consumer.handling()));
+    }
+
+    static EventInfo of(ClusterEvent event) {
+        return new EventInfo(
+                Instant.ofEpochMilli(event.timeMillis()).toString(),
+                event.node(),
+                event.user(),
+                event.channel().name(),
+                event.action(),
+                event.target(),
+                event.succeeded(),
+                event.result());
+    }
+
+    static ElementInfo of(ElementView element) {
+        Content content = element.content();
+        return new ElementInfo(
+                element.sequence(),
+                element.state().name(),
+                element.attempts(),
+                element.ageMillis(),
+                element.remainingMillis(),
+                element.node(),
+                element.reason(),
+                content.format().name(),
+                content.text(),
+                content.sizeBytes(),
+                content.truncated(),
+                content.note());
+    }
+
+    static ElementPageInfo of(QueueOperations.Page page) {
+        return new ElementPageInfo(page.elements().stream().map(OpenData::of).toList(), page.next());
+    }
+
+    /** An ISO 8601 time to the second; empty for 0. */
+    static String time(long epochMillis) {
+        return epochMillis == 0 ? "" : Instant.ofEpochSecond(epochMillis / 1000).toString();
+    }
+}

@@ -1,0 +1,254 @@
+package io.ngrid.management.jmx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeState;
+import io.ngrid.management.ClusterMXBean;
+import io.ngrid.management.ConsumerInfo;
+import io.ngrid.management.EventInfo;
+import io.ngrid.management.FindingInfo;
+import io.ngrid.management.LatencyInfo;
+import io.ngrid.management.NodeMXBean;
+import io.ngrid.management.PeerMXBean;
+import io.ngrid.management.QueueInfo;
+import io.ngrid.management.QueueMXBean;
+import io.ngrid.management.service.ManagementService;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeReport;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.Selection;
+import java.lang.reflect.Proxy;
+import java.security.PrivilegedAction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.JMX;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import javax.management.remote.JMXPrincipal;
+import javax.security.auth.Subject;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Administration through MXBean proxies, which convert every value to an open type and back. */
+class AdministrationTest {
+    private static final long EXPIRY = Instant.parse("2099-03-01T12:00:00Z").toEpochMilli();
+    private static final Latency FAST = new Latency(10, 500, 800, 1_000, 2_000);
+    private static final Latency SLOW = new Latency(10, 300_000, 350_000, 400_000, 500_000);
+
+    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
+    private final FakeView view = new FakeView();
+    private final ManagementService management = new ManagementService(view, List::of);
+    private final NotificationListeners listeners = new NotificationListeners("test");
+    private final ClusterMXBean cluster = proxy(new ClusterBean(management), ClusterMXBean.class);
+    private final NodeMXBean node = proxy(new NodeBean(management, listeners), NodeMXBean.class);
+    private final QueueMXBean orders =
+            proxy(new QueueBean(management, new Readings(management.monitoring()), "orders"), QueueMXBean.class);
+
+    private <T> T proxy(T bean, Class<T> type) {
+        try {
+            ObjectName name = new ObjectName("test:type=" + type.getSimpleName());
+            server.registerMBean(bean, name);
+            return JMX.newMXBeanProxy(server, name, type);
+        } catch (JMException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @BeforeEach
+    void populate() {
+        view.setPeer("node-2", MemberRole.VOTER, "s2", DiskHealth.FINE);
+        view.addQueue("orders", "string");
+        view.setQueue("mail", "string", 3, 0, new NodeStatus.DeliveryView("mail.dlq", 0, 0, 2, 0, 0, 0, 0, 0, ""));
+        view.addQueue("mail.dlq", "string");
+        view.reports.add(report("node-1", NodeState.LEADER, FAST, Map.of("node-2", SLOW), EXPIRY + 1_000, List.of()));
+        view.reports.add(report(
+                "node-2",
+                NodeState.FOLLOWER,
+                SLOW,
+                Map.of(),
+                EXPIRY,
+                List.of(new ConsumerReport("orders", "node-2", "shop [7]", 3_000, FAST))));
+    }
+
+    private static NodeReport report(
+            String id,
+            NodeState state,
+            Latency fsyncs,
+            Map<String, Latency> acks,
+            long expiry,
+            List<ConsumerReport> consumers) {
+        return new NodeReport(
+                id, 0, state, "", Latency.NONE, Latency.NONE, fsyncs, acks, 0, 30L << 30, 40L << 30, expiry, consumers);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        listeners.close();
+        management.close();
+    }
+
+    @Test
+    void showsLatenciesFreeDiskAndCertificateOfEveryNode() {
+        assertThat(cluster.getNodes())
+                .containsExactly(
+                        "node-1: LEADER; fsync p99 1.0 ms; disk fine, 30.0 GiB free; certificate expires 2099-03-01T12:00:01Z",
+                        "node-2: FOLLOWER; fsync p99 400.0 ms; ack p99 400.0 ms; lag 1; disk fine, 30.0 GiB free; certificate expires 2099-03-01T12:00:00Z");
+        assertThat(cluster.getNodeData())
+                .extracting(info -> info.acks().p99Micros())
+                .containsExactly(0L, 400_000L);
+        assertThat(cluster.getCertificateExpiry()).isEqualTo("2099-03-01T12:00:00Z");
+        assertThat(node.getCertificateDaysLeft()).isPositive();
+        assertThat(node.getFsyncLatency()).isEqualTo(new LatencyInfo(10, 500, 800, 1_000, 2_000));
+        PeerMXBean peer = proxy(new PeerBean(management.monitoring(), new NodeId("node-2")), PeerMXBean.class);
+        assertThat(peer.getAckLatency().maxMicros()).isEqualTo(500_000);
+        assertThat(peer.getDiskFreeBytes()).isEqualTo(30L << 30);
+
+        view.reports.clear();
+        assertThat(cluster.getCertificateExpiry()).isEmpty();
+        assertThat(node.getCertificateDaysLeft()).isNull();
+    }
+
+    @Test
+    void showsConsumersAndQueuesWithoutAny() {
+        assertThat(cluster.getQueuesWithoutConsumer()).containsExactly("mail");
+        assertThat(cluster.getQueues())
+                .containsExactly(
+                        "mail: 3 ready; 2 dead; no consumer; in 2.5/s, out 1.5/s",
+                        "orders: 3 ready; 1 consumer; in 2.5/s, out 1.5/s");
+        assertThat(cluster.getQueueData()).extracting(QueueInfo::source).containsExactly("", "mail", "");
+        assertThat(cluster.getConsumerData()).extracting(ConsumerInfo::bundle).containsExactly("shop [7]");
+        assertThat(orders.getConsumers()).containsExactly("orders: shop [7] on node-2; handling p99 1.0 ms; idle 3 s");
+        assertThat(orders.getConsumerCount()).isEqualTo(1);
+        assertThat(orders.getHandlingP99Micros()).isEqualTo(1_000);
+    }
+
+    @Test
+    void deadLettersAreAFindingButDoNotAffectReadiness() {
+        assertThat(cluster.getFindingData()).extracting(FindingInfo::code).contains("dead-letters");
+        assertThat(cluster.getFindings()).anyMatch(line -> line.startsWith("WARNING: Queue mail has 2 dead letters."));
+        assertThat(cluster.getAttention()).startsWith("0 critical, " + cluster.getWarningCount() + " warning");
+        assertThat(node.check()).contains("FAIL deadletters 3");
+        assertThat(List.of(node.isHealthy(), node.isReady(), node.isLive())).containsExactly(false, true, true);
+    }
+
+    @Test
+    @SuppressWarnings("removal")
+    void recordsTheAuthenticatedUser() {
+        Subject ann = new Subject(true, Set.of(new JMXPrincipal("ann")), Set.of(), Set.of());
+        Subject.doAs(ann, (PrivilegedAction<Boolean>) () -> {
+            orders.purge();
+            return true;
+        });
+        node.promote("node-2");
+
+        assertThat(cluster.readEvents(10)).extracting(EventInfo::user).containsExactly(Caller.UNAUTHENTICATED, "ann");
+        assertThat(cluster.findEvents("PURGE"))
+                .isEqualTo(orders.showEvents())
+                .containsExactly(
+                        "1970-01-01T00:00:01Z queue-purge orders by ann via JMX on node-1: purged; it held 3 elements");
+        assertThat(cluster.findEvents("bob")).containsExactly("none");
+    }
+
+    @Test
+    void listsDeadLettersInPagesBelowFeatureLevel7() {
+        view.answers =
+                (method, args) -> Stream.iterate((long) args[0], sequence -> sequence <= 100, sequence -> sequence + 1)
+                        .limit((int) args[1])
+                        .map(sequence -> new DeadLetter(sequence, 2, "bad\ninput", "node-2", Duration.ofMinutes(5)))
+                        .toList();
+
+        assertThat(orders.showDeadLetters(0)).hasSize(101).endsWith("more from sequence 100");
+        assertThat(orders.showDeadLetters(100))
+                .containsExactly("sequence 100: 2 attempts, last on node-2; age 5 min; reason: bad\\ninput");
+    }
+
+    @Test
+    void passesTheSelectionAndModeOfARestore() {
+        List<String> progress = new ArrayList<>();
+        view.onBackup = () -> progress.add(node.getRestoreProgress());
+
+        assertThat(node.restore("b", "fail")).isEqualTo("b " + Selection.ALL + " append=false");
+        assertThat(node.restoreQueue("b", "q", "", "append"))
+                .isEqualTo("b " + new Selection("q", null, null) + " append=true");
+        assertThat(node.restoreMap("b", "m", "copy", "fail"))
+                .isEqualTo("b " + new Selection(null, "m", "copy") + " append=false");
+        assertThat(node.importLines("f", "append")).isEqualTo("f append=true");
+        assertThat(progress).containsOnly("loaded 1 of 2 queues");
+        assertThat(node.getRestoreProgress()).isEmpty();
+    }
+
+    /** JConsole fills in "String". */
+    @Test
+    void destructiveChoicesMustBeSpelledOut() {
+        assertThatThrownBy(() -> node.restore("b", "String")).hasMessageEndingWith("allowed: fail or append");
+        assertThatThrownBy(() -> node.forceRecover("String")).hasMessageContaining("dry run");
+        assertThat(node.forceRecover("")).isEqualTo("dry run");
+        assertThat(node.forceRecover("yes-lose-what-only-missing-nodes-have")).isEqualTo("recovered");
+    }
+
+    @Test
+    void parsesSettings() {
+        assertThat(Arguments.settings(" codec = kryo; classes=a.B, a.C\r\ncapacity=none;"))
+                .isEqualTo(Map.of("codec", "kryo", "classes", "a.B, a.C", "capacity", "none"));
+        assertThat(Arguments.settings("")).isEmpty();
+        assertThatThrownBy(() -> orders.changeSettings("String")).hasMessageContaining("key=value");
+        assertThatThrownBy(() -> orders.changeSettings("capacity=1;capacity=2")).hasMessageContaining("twice");
+    }
+
+    @Test
+    void failuresHaveOnlyClassesOfTheJdk() {
+        assertThatThrownBy(() -> orders.showElements("lost", 0)).hasMessageEndingWith("in-flight or dead");
+        assertThatThrownBy(() -> cluster.findEvents(null)).hasMessage("text must not be null");
+        view.answers = (method, args) -> {
+            throw new IllegalStateException("stopped", new NotFoundException("a cause"));
+        };
+        assertThatThrownBy(orders::peekText).hasMessage("stopped").hasNoCause();
+        view.queues.clear();
+        assertThatThrownBy(orders::peekText)
+                .isExactlyInstanceOf(IllegalArgumentException.class)
+                .hasMessage("there is no queue orders");
+    }
+
+    @Test
+    void summarizesAllQueuesOncePerStatus() {
+        for (int i = 0; i < 1_000; i++) {
+            view.addQueue("queue-" + i, "string");
+        }
+        NodeStatus[] published = {view.status()};
+        List<String> calls = new ArrayList<>();
+        Readings readings = new Readings((Monitoring) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Monitoring.class}, (proxy, method, args) -> {
+                    if (method.getName().equals("status")) {
+                        return published[0];
+                    }
+                    calls.add(method.getName());
+                    return method.invoke(management.monitoring(), args);
+                }));
+
+        for (NodeStatus.QueueView queue : published[0].queues()) {
+            assertThat(readings.consumers(queue.name()))
+                    .hasSize(readings.queueSummary(queue.name()).consumers());
+        }
+        assertThat(calls).containsExactly("consumers", "queues");
+
+        view.queues.clear();
+        published[0] = view.status();
+        assertThatThrownBy(() -> readings.queueSummary("orders")).hasMessage("the queue orders no longer exists");
+    }
+}
