@@ -1,7 +1,6 @@
 package io.ngrid.shell;
 
 import java.io.IOException;
-import java.security.AccessController;
 import java.util.Collections;
 import java.util.Dictionary;
 import javax.security.auth.Subject;
@@ -28,19 +27,12 @@ final class AccessList {
      * @param role the role that the bundled ACL requires
      * @throws SecurityException if the container's ACL does not list the command and the user lacks the role
      */
-    @SuppressWarnings("removal") // the only way to get the user in Karaf 4.4
     static void check(BundleContext context, String command, String role) {
-        Subject user = Subject.getSubject(AccessController.getContext());
-        if (user != null && !hasRole(user, role) && !names(list(context), command)) {
+        Subject user = CurrentUser.subject();
+        if (user != null && !CurrentUser.hasRole(user, role) && !names(list(context), command)) {
             throw new SecurityException("ngrid:" + command + " needs the role " + role + "; to change that, add "
                     + command + " to etc/" + PID + ".cfg");
         }
-    }
-
-    private static boolean hasRole(Subject user, String role) {
-        return user.getPrincipals().stream()
-                .filter(principal -> principal.getClass().getSimpleName().equals("RolePrincipal"))
-                .anyMatch(principal -> principal.getName().equals(role));
     }
 
     /** Whether an ACL has an entry for a command: by name, by pattern, or with arguments. */

@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -26,7 +24,7 @@ public final class BackupCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        print(node.backup(Path.of(directory), line -> print(line, out)), out);
+    void run(Output out) {
+        out.print(cluster().backup(Path.of(directory), out::print));
     }
 }

@@ -1,6 +1,6 @@
 package io.ngrid.shell;
 
-import java.io.PrintStream;
+import io.ngrid.spi.view.NodeStatus;
 import org.apache.karaf.shell.api.action.Option;
 
 /** An irreversible command that asks for confirmation. */
@@ -15,12 +15,20 @@ abstract class ConfirmedCommand extends NodeCommand {
      *
      * @param question the prompt, without a question mark
      */
-    final void confirm(String question, Runnable action, PrintStream out) {
+    final void confirm(String question, Runnable action, Output out) {
         if (force || askYesNo(question + "? (yes/no): ", "use " + FORCE + " to skip the confirmation")) {
             action.run();
-            out.println("done");
+            out.print("done");
         } else {
-            out.println("nothing was changed");
+            out.print("nothing was changed");
         }
+    }
+
+    /** Counts the ready, delayed and in-flight elements of a queue, for a prompt. */
+    final long elementCount(String queue) {
+        NodeStatus.QueueView status = queueStatus(queue);
+        return status.size()
+                + status.deliveries().delayed()
+                + status.deliveries().inFlight();
     }
 }

@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -28,15 +26,15 @@ public final class ForceRecoverCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        node.forceRecover(false).lines().forEach(line -> print(line, out));
+    void run(Output out) {
+        cluster().forceRecover(false).lines().forEach(out::print);
         if (!confirmed) {
-            out.println("Nothing was changed. To make this node a new cluster: ngrid:force-recover " + CONFIRM_OPTION);
+            out.print("Nothing was changed. To make this node a new cluster: ngrid:force-recover " + CONFIRM_OPTION);
         } else if (askYesNo("Are the nodes that cannot be reached gone for good? (yes/no): ", TERMINAL_HINT)
                 && askYesNo("Make this node a new cluster, and lose what only they have? (yes/no): ", TERMINAL_HINT)) {
-            node.forceRecover(true).lines().forEach(line -> print(line, out));
+            cluster().forceRecover(true).lines().forEach(out::print);
         } else {
-            out.println("nothing was changed");
+            out.print("nothing was changed");
         }
     }
 }

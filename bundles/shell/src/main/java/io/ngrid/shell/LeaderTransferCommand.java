@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.NodeId;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -13,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @Command(
         scope = "ngrid",
         name = "leader-transfer",
-        description = "Transfers leadership from this node, for example before maintenance; no call fails")
+        description = "Transfers leadership to another node, for example before maintenance; no call fails")
 public final class LeaderTransferCommand extends NodeCommand {
     @Argument(
             index = 0,
@@ -28,8 +25,8 @@ public final class LeaderTransferCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        out.println(node.transferLeadership(successor == null ? null : new NodeId(successor))
-                .summary());
+    void run(Output out) {
+        out.print(
+                cluster().transferLeadership(successor == null ? "" : successor).summary());
     }
 }

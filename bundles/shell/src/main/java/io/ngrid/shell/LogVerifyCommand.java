@@ -1,8 +1,6 @@
 package io.ngrid.shell;
 
 import io.ngrid.spi.storage.StorageReport;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -11,12 +9,14 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class LogVerifyCommand extends TableCommand {
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        StorageReport report = node.verify();
-        printTable(Tables.files(report), out);
+    void run(Output out) {
+        StorageReport report = cluster().verify();
+        report(out, report, NodeTables.files(report));
         if (report.corrupt() > 0) {
             throw new IllegalStateException(report.summary() + ". " + StorageReport.WAYS_OUT);
         }
-        out.println(report.summary());
+        if (!isJson()) {
+            out.print(report.summary());
+        }
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.MapSettings;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -22,8 +19,7 @@ public final class MapCreateCommand extends MapSettingsCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        node.node().createMap(applyOptions(MapSettings.of(map, "string", "string")));
-        out.println("created");
+    void run(Output out) {
+        out.print(SettingsOptions.creationResult(out, options().applyTo(settings -> maps().create(map, settings))));
     }
 }

@@ -1,8 +1,6 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
+import io.ngrid.spi.admin.MapSummary;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -21,11 +19,12 @@ public final class MapDeleteCommand extends ConfirmedCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        NodeStatus.MapView existing = find("map", map, node.statusNow().maps(), NodeStatus.MapView::name);
+    void run(Output out) {
+        maps().settings(map); // catches up, and lists the valid names if the map does not exist
+        MapSummary existing = find("map", map, monitoring().maps(), MapSummary::name);
         confirm(
                 "Delete map " + map + " with " + existing.size() + " entries on all nodes",
-                () -> node.node().deleteMap(map, true),
+                () -> maps().delete(map, true),
                 out);
     }
 }

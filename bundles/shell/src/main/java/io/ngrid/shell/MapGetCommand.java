@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -14,7 +12,7 @@ public final class MapGetCommand extends MapCommand {
     private String key;
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printAnswer(text(node).get(map, key), "absent", out);
+    void run(Output out) {
+        out.printOr(maps().get(map, key), "absent");
     }
 }

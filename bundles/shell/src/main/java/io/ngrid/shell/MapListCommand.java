@@ -1,7 +1,8 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
+import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -10,7 +11,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class MapListCommand extends TableCommand {
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printTable(Tables.maps(node.statusNow(), node.node().maps()), out);
+    void run(Output out) {
+        NodeStatus status = monitoring().statusNow();
+        List<MapSummary> maps = monitoring().maps();
+        report(out, maps, MapTable.of(status, maps));
     }
 }

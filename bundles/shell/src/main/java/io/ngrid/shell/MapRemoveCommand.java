@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -19,7 +17,7 @@ public final class MapRemoveCommand extends MapCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printAnswer(text(node).remove(map, key), "absent", out);
+    void run(Output out) {
+        out.printOr(maps().remove(map, key), "absent");
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.MapSettings;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -25,11 +22,7 @@ public final class MapSetCommand extends MapSettingsCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        node.statusNow(); // catch up first, so that a recent change on another node is not overwritten
-        MapSettings current = find("map", map, node.node().maps(), MapSettings::name);
-        MapSettings next = applyOptions(current);
-        node.node().changeMap(next);
-        out.println(next.equals(current) ? "nothing to change" : "changed");
+    void run(Output out) {
+        out.print(options().applyTo(settings -> maps().set(map, settings)));
     }
 }

@@ -1,19 +1,25 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.MapSettings;
-import io.ngrid.spi.settings.Value;
+import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** A command that takes map settings as options. */
 abstract class MapSettingsCommand extends NodeCommand {
     @Option(name = "--key-codec", description = "Key codec: string, bytes or kryo")
+    @Completion(
+            value = StringsCompleter.class,
+            values = {"string", "bytes", "kryo"})
     private @Nullable String keyCodec;
 
     @Option(name = "--key-classes", description = "For key codec kryo: class names, separated by commas")
     private @Nullable String keyClasses;
 
     @Option(name = "--value-codec", description = "Value codec: string, bytes or kryo")
+    @Completion(
+            value = StringsCompleter.class,
+            values = {"string", "bytes", "kryo"})
     private @Nullable String valueCodec;
 
     @Option(name = "--value-classes", description = "For value codec kryo: class names, separated by commas")
@@ -22,14 +28,12 @@ abstract class MapSettingsCommand extends NodeCommand {
     @Option(name = "--ttl", description = "Default time to live of entries, such as 1h; none for no expiry")
     private @Nullable String ttl;
 
-    /** Applies the given options. Other settings are unchanged. */
-    final MapSettings applyOptions(MapSettings current) {
-        return new MapSettings(
-                current.name(),
-                keyCodec == null ? current.keyCodec() : keyCodec,
-                QueueSettingsCommand.classes(keyClasses, current.keyClasses(), keyCodec, current.keyCodec()),
-                valueCodec == null ? current.valueCodec() : valueCodec,
-                QueueSettingsCommand.classes(valueClasses, current.valueClasses(), valueCodec, current.valueCodec()),
-                ttl == null ? current.ttl() : QueueSettingsCommand.parseLimit("--ttl", Value.DURATION, ttl));
+    final SettingsOptions options() {
+        return new SettingsOptions()
+                .with("key.codec", keyCodec)
+                .with("key.classes", keyClasses)
+                .with("value.codec", valueCodec)
+                .with("value.classes", valueClasses)
+                .with("ttl", ttl);
     }
 }

@@ -1,23 +1,27 @@
 package io.ngrid.shell;
 
 import io.ngrid.spi.settings.RefusedFiles;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 
-/** Explains why no node is running in this container. */
+/** Explains why no node can be managed in this container. */
 final class MissingNode {
     private static final String NODE = "io.ngrid.node";
+    private static final String MANAGEMENT = "io.ngrid.management";
 
     private MissingNode() {}
 
     /** Returns the reason, or null if the node is still starting. */
     static @Nullable String reason(BundleContext context) {
-        for (Bundle bundle : context.getBundles()) {
-            if (NODE.equals(bundle.getSymbolicName()) && bundle.getState() == Bundle.ACTIVE) {
-                return RefusedFiles.reason(context, NODE);
+        for (String name : List.of(NODE, MANAGEMENT)) {
+            if (Stream.of(context.getBundles())
+                    .noneMatch(bundle -> name.equals(bundle.getSymbolicName()) && bundle.getState() == Bundle.ACTIVE)) {
+                return "the bundle " + name + " is not started; see bundle:list";
             }
         }
-        return "the bundle " + NODE + " is not started; see bundle:list";
+        return RefusedFiles.reason(context, NODE);
     }
 }

@@ -1,21 +1,20 @@
 package io.ngrid.shell;
 
 import io.ngrid.api.NGridException;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
-import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.settings.RefusedFiles;
+import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.MapOperations;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import io.ngrid.spi.view.TextOperations;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.karaf.shell.api.action.Action;
 import org.apache.karaf.shell.api.action.Command;
@@ -26,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
 /**
- * A command that operates on the container's node. Expected failures become a one-line CommandException, because Karaf
- * logs every other exception.
+ * A command that adapts the container's management service. Expected failures become a one-line CommandException,
+ * because Karaf logs every other exception.
  */
 abstract class NodeCommand implements Action {
     @Reference
@@ -37,13 +36,14 @@ abstract class NodeCommand implements Action {
     private BundleContext context;
 
     @Reference(optional = true)
-    private @Nullable NodeView view;
+    private @Nullable Management management;
 
     @Override
     public final @Nullable Object execute() throws CommandException {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), role());
-        PrintStream out = System.out; // Karaf binds it to this thread's pipe or redirection
-        if (view == null) {
+        // Karaf binds the streams to this thread's pipe or redirection.
+        Output out = new Output(System.out, System.err, Terminals.width(session));
+        if (management == null) {
             String reason = MissingNode.reason(context);
             if (reason != null) {
                 throw new CommandException("no NGrid node is running here: " + reason);
@@ -52,7 +52,7 @@ abstract class NodeCommand implements Action {
             return null;
         }
         try {
-            run(view, out);
+            run(out);
         } catch (NGridException | StorageException | IllegalArgumentException | IllegalStateException e) {
             throw new CommandException(Printable.message(e.getMessage()), e);
         }
@@ -64,11 +64,31 @@ abstract class NodeCommand implements Action {
         return "viewer";
     }
 
-    abstract void run(NodeView node, PrintStream out);
+    abstract void run(Output out);
 
     /** Called instead of {@link #run} while the node is starting. */
-    void starting(PrintStream out) throws CommandException {
+    void starting(Output out) throws CommandException {
         throw new CommandException("the NGrid node is starting; try again in a moment");
+    }
+
+    final Management management() {
+        return Objects.requireNonNull(management);
+    }
+
+    final Monitoring monitoring() {
+        return management().monitoring();
+    }
+
+    final ClusterOperations cluster() {
+        return management().cluster(CurrentUser.actor());
+    }
+
+    final QueueOperations queues() {
+        return management().queues(CurrentUser.actor());
+    }
+
+    final MapOperations maps() {
+        return management().maps(CurrentUser.actor());
     }
 
     /**
@@ -89,31 +109,10 @@ abstract class NodeCommand implements Action {
         }
     }
 
-    /** Describes each rejected configuration file. */
-    final List<String> refusedFiles(NodeView node) {
-        List<String> reasons = new ArrayList<>(RefusedFiles.reasons(context));
-        reasons.addAll(node.refusedFiles());
-        String etc = context.getProperty("karaf.etc");
-        if (etc != null) {
-            reasons.addAll(DuplicateKeys.in(Path.of(etc)));
-        }
-        return reasons;
-    }
-
-    /**
-     * Returns the text operations after catching up, so that a queue or map just created on another node is visible.
-     */
-    static TextOperations text(NodeView node) {
-        node.statusNow();
-        return new TextOperations(node.node());
-    }
-
-    static NodeStatus.QueueView findQueue(NodeStatus status, String name) {
-        return find("queue", name, status.queues(), NodeStatus.QueueView::name);
-    }
-
-    static QueueSettings findQueueSettings(NodeView node, String name) {
-        return find("queue", name, node.node().queues(), QueueSettings::name);
+    /** Returns the current status of a queue. */
+    final NodeStatus.QueueView queueStatus(String queue) {
+        queues().storedSettings(queue); // catches up, and lists the valid names if the queue does not exist
+        return find("queue", queue, monitoring().status().queues(), NodeStatus.QueueView::name);
     }
 
     /** Looks up a queue or map by name, and fails the command if it does not exist. */
@@ -121,15 +120,6 @@ abstract class NodeCommand implements Action {
         return candidates.stream()
                 .filter(candidate -> nameOf.apply(candidate).equals(name))
                 .findAny()
-                .orElseThrow(() -> new NotExecutedException("there is no " + kind + " " + name));
-    }
-
-    /** Prints a line with its control characters escaped, because it may contain user data. */
-    static void print(@Nullable Object line, PrintStream out) {
-        out.println(Printable.of(line));
-    }
-
-    static void printAnswer(@Nullable String answer, String fallback, PrintStream out) {
-        print(answer == null ? fallback : answer, out);
+                .orElseThrow(() -> new NotFoundException("there is no " + kind + " " + name));
     }
 }

@@ -1,7 +1,6 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
+import io.ngrid.spi.view.NodeStatus;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -10,7 +9,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class NodeListCommand extends TableCommand {
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printTable(Tables.nodes(node.statusNow()), out);
+    void run(Output out) {
+        NodeStatus status = monitoring().statusNow();
+        report(out, monitoring().nodes(), NodeTables.members(status));
     }
 }

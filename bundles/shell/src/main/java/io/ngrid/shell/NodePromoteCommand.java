@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.NodeId;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -12,7 +9,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "node-promote",
-        description = "Promotes a learner to a voter, replacing the node's lost storage if it had one (leader only)")
+        description = "Promotes a learner to a voter, replacing the node's lost storage if it had one")
 public final class NodePromoteCommand extends NodeCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
     @Completion(ConnectedPeerCompleter.class)
@@ -24,7 +21,7 @@ public final class NodePromoteCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        print(node.promote(new NodeId(learner)), out);
+    void run(Output out) {
+        out.print(cluster().promote(learner));
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.NodeId;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -12,7 +9,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "node-remove",
-        description = "Removes a node from the cluster; calls on that node fail afterwards (leader only)")
+        description = "Removes a node from the cluster; calls on that node fail afterwards")
 public final class NodeRemoveCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
     @Completion(PeerCompleter.class)
@@ -24,7 +21,10 @@ public final class NodeRemoveCommand extends ConfirmedCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        confirm("Remove " + member + " from the cluster", () -> print(node.remove(new NodeId(member)), out), out);
+    void run(Output out) {
+        confirm(
+                "Remove " + member + " from the cluster",
+                () -> out.print(cluster().remove(member)),
+                out);
     }
 }

@@ -1,14 +1,18 @@
 package io.ngrid.shell;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** Completes the IDs of all known peers. */
+/** Completes the IDs of this node and its known peers. */
 @Service
 public final class PeerCompleter extends StatusCompleter {
     @Override
     List<String> names(NodeStatus status) {
-        return status.peers().stream().map(peer -> peer.node().value()).toList();
+        return Stream.concat(Stream.of(status.node()), status.peers().stream().map(NodeStatus.PeerView::node))
+                .map(NodeId::value)
+                .toList();
     }
 }

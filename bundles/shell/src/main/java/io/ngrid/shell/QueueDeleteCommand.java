@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -24,11 +21,11 @@ public final class QueueDeleteCommand extends ConfirmedCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        NodeStatus.QueueView existing = findQueue(node.statusNow(), queue);
+    void run(Output out) {
         confirm(
-                "Delete queue " + queue + " with " + existing.size() + " elements on all nodes",
-                () -> node.node().deleteQueue(queue, true),
+                "Delete queue " + queue + " with " + elementCount(queue)
+                        + " elements and its dead letters on all nodes",
+                () -> queues().delete(queue, true),
                 out);
     }
 }

@@ -1,12 +1,14 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.Codecs;
-import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -15,24 +17,45 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "ngrid",
         name = "queue-info",
         description = "Shows the settings, statistics, in-flight elements and dead letters of a queue")
-public final class QueueInfoCommand extends QueueCommand {
+public final class QueueInfoCommand extends TableCommand {
+    @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
+    @Completion(QueueNameCompleter.class)
+    private String queue;
 
     @Option(name = "--max", description = "Maximum number of dead letters to show, 1 to 10,000")
     private int max = 20;
 
-    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
-    private boolean noFormat;
-
     @Override
-    void run(NodeView node, PrintStream out) {
-        NodeStatus status = node.statusNow();
-        NodeStatus.QueueView view = findQueue(status, queue);
-        Tables.queue(view).print(out, !noFormat);
-        if (status.featureLevel() >= FeatureLevel.DELIVERIES) {
-            Tables.held(node.held(queue)).print(out, !noFormat);
-            QueueSettings settings = findQueueSettings(node, queue);
-            Tables.deadLetterTable(node.node().queue(settings, Codecs.bytes()).deadLetters(0, max))
-                    .print(out, !noFormat);
+    void run(Output out) {
+        NodeStatus.QueueView status = queueStatus(queue);
+        if (isJson()) {
+            out.printJson(management().json().write(json(status)));
+            return;
         }
+        // The local figures come first, because the other tables need a leader.
+        print(out, QueueTables.details(status));
+        if (hasDeliveries()) {
+            if (isForTerminal(out)) {
+                out.print("");
+            }
+            print(
+                    out,
+                    ElementTables.held(queues().held(queue)),
+                    ElementTables.deadLetters(queues().deadLetters(queue, 0, max)));
+        }
+    }
+
+    private boolean hasDeliveries() {
+        return monitoring().status().featureLevel() >= FeatureLevel.DELIVERIES;
+    }
+
+    private Map<String, Object> json(NodeStatus.QueueView status) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("queue", find("queue", queue, monitoring().queues(), QueueSummary::name));
+        json.put("settings", queues().settings(queue));
+        json.put("deliveries", status.deliveries());
+        json.put("held", hasDeliveries() ? queues().held(queue) : List.of());
+        json.put("deadLetters", hasDeliveries() ? queues().deadLetters(queue, 0, max) : List.of());
+        return json;
     }
 }

@@ -1,7 +1,8 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -10,7 +11,16 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class QueueListCommand extends TableCommand {
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printTable(Tables.queues(node.statusNow()), out);
+    void run(Output out) {
+        NodeStatus status = monitoring().statusNow();
+        List<QueueSummary> queues = monitoring().queues();
+        report(out, queues, QueueTables.list(status, queues));
+        List<String> paused = queues.stream()
+                .filter(QueueSummary::paused)
+                .map(QueueSummary::name)
+                .toList();
+        if (!paused.isEmpty() && !out.isTerminal()) {
+            note(out, "paused: " + Formats.join(paused));
+        }
     }
 }

@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -19,7 +17,7 @@ public final class QueueOfferCommand extends QueueCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        out.println(text(node).offer(queue, text) ? "offered" : "full");
+    void run(Output out) {
+        out.print(queues().offer(queue, text) ? "offered" : "full");
     }
 }

@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -15,7 +13,7 @@ public final class QueuePollCommand extends QueueCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printAnswer(text(node).poll(queue), "empty", out);
+    void run(Output out) {
+        out.printOr(queues().poll(queue), "empty");
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -21,11 +18,10 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        NodeStatus.QueueView existing = findQueue(node.statusNow(), queue);
+    void run(Output out) {
         confirm(
-                "Drop the " + existing.size() + " elements of queue " + queue + " on all nodes",
-                () -> text(node).purge(queue),
+                "Drop the " + elementCount(queue) + " elements of queue " + queue + " on all nodes",
+                () -> queues().purge(queue),
                 out);
     }
 }

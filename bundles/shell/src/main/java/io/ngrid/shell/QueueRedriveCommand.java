@@ -1,13 +1,12 @@
 package io.ngrid.shell;
 
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.jspecify.annotations.Nullable;
 
 @Service
 @Command(
@@ -19,8 +18,8 @@ public final class QueueRedriveCommand extends NodeCommand {
     @Completion(QueueNameCompleter.class)
     private String queue;
 
-    @Option(name = "--max", description = "Maximum number of dead letters to move")
-    private long max = Long.MAX_VALUE;
+    @Option(name = "--max", description = "Maximum number of dead letters to move; defaults to all")
+    private @Nullable Long max;
 
     @Override
     String role() {
@@ -28,14 +27,14 @@ public final class QueueRedriveCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        long count = text(node).redrive(queue, max);
-        String remainder = node.statusNow().queues().stream()
+    void run(Output out) {
+        long count = queues().redrive(queue, max == null ? Long.MAX_VALUE : max);
+        String remainder = monitoring().statusNow().queues().stream()
                 .filter(view -> view.name().equals(queue))
                 .findAny()
                 .map(view -> remainder(view, count))
                 .orElse("");
-        print("put back " + count + remainder, out);
+        out.print("put back " + count + remainder);
     }
 
     /** Describes the total, and why the remaining dead letters were not moved. */
@@ -45,7 +44,7 @@ public final class QueueRedriveCommand extends NodeCommand {
             return "";
         }
         String total = " of " + (count + deliveries.dead());
-        if (count >= max) {
+        if (max != null && count >= max) {
             return total;
         }
         Long bytes = view.settings().capacityBytes();

@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -26,11 +23,7 @@ public final class QueueSetCommand extends QueueSettingsCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        node.statusNow(); // catch up first, so that a recent change on another node is not overwritten
-        QueueSettings current = findQueueSettings(node, queue);
-        QueueSettings next = applyOptions(current);
-        node.node().changeQueue(next);
-        out.println(next.equals(current) ? "nothing to change" : "changed");
+    void run(Output out) {
+        out.print(options().applyTo(settings -> queues().set(queue, settings)));
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.Quorums;
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -11,7 +8,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "quorum-set",
-        description = "Sets the number of disks that must hold a write before it is acknowledged (leader only)")
+        description = "Sets the number of disks that must hold a write before it is acknowledged")
 public final class QuorumSetCommand extends NodeCommand {
     @Argument(index = 0, name = "quorum", required = true, description = "majority, or 1 to the number of voters")
     private String quorum;
@@ -22,7 +19,7 @@ public final class QuorumSetCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        print(node.replicationQuorum(Quorums.parse(quorum)), out);
+    void run(Output out) {
+        out.print(cluster().setQuorum(quorum));
     }
 }

@@ -1,8 +1,6 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -41,7 +39,7 @@ public final class RestoreCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        print(node.restore(Path.of(directory), new Selection(queue, map, as), append, line -> print(line, out)), out);
+    void run(Output out) {
+        out.print(cluster().restore(Path.of(directory), new Selection(queue, map, as), append, out::print));
     }
 }

@@ -1,21 +1,32 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.CommandException;
 
 @Service
 @Command(scope = "ngrid", name = "status", description = "Shows the state of this node")
 public final class StatusCommand extends TableCommand {
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        printTable(Tables.status(node.statusNow(), refusedFiles(node)), out);
+    void run(Output out) {
+        NodeStatus status = monitoring().statusNow();
+        List<String> refusedFiles = monitoring().refusedFiles();
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("status", status);
+        json.put("refusedFiles", refusedFiles);
+        report(out, json, StatusTable.of(status, refusedFiles));
     }
 
     @Override
-    void starting(PrintStream out) {
-        out.println("The NGrid node is starting. If this persists, see the log and scr:list.");
+    void starting(Output out) throws CommandException {
+        if (isJson()) {
+            super.starting(out);
+        }
+        out.print("The NGrid node is starting. If this persists, see the log and scr:list.");
     }
 }

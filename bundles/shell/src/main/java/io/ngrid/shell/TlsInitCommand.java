@@ -2,6 +2,7 @@ package io.ngrid.shell;
 
 import io.ngrid.api.NGridException;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
 import io.ngrid.spi.transport.CertificateGenerator;
@@ -43,6 +44,9 @@ public final class TlsInitCommand implements Action {
     @Reference
     private ConfigurationAdmin configurations;
 
+    @Reference(optional = true)
+    private @Nullable Management management;
+
     @Argument(
             name = "directory",
             description = "Output directory; an existing authority in it is reused",
@@ -62,11 +66,21 @@ public final class TlsInitCommand implements Action {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), "admin");
         try {
             List<String> named = nodes == null ? configured() : nodes;
-            generator.generate(Path.of(directory), named).forEach(line -> NodeCommand.print(line, System.out));
+            if (management == null) {
+                generate(named);
+            } else {
+                management.cluster(CurrentUser.actor()).audited("tls-init", directory, () -> generate(named));
+            }
         } catch (NGridException | IllegalArgumentException | IllegalStateException | IOException e) {
             throw new CommandException(Printable.message(e.getMessage()), e);
         }
         return null;
+    }
+
+    /** Returns a description for the audit trail. */
+    private String generate(List<String> named) {
+        generator.generate(Path.of(directory), named).forEach(line -> System.out.println(Printable.of(line)));
+        return "created certificates for " + Formats.join(named);
     }
 
     private List<String> configured() throws IOException {

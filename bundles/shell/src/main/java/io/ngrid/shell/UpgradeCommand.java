@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.NodeView;
-import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -10,8 +8,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "upgrade",
-        description =
-                "Raises the feature level to the highest that all nodes support; prevents downgrades (leader only)")
+        description = "Raises the feature level to the highest that all nodes support; prevents downgrades")
 public final class UpgradeCommand extends NodeCommand {
     @Option(
             name = "--without-absent",
@@ -24,7 +21,7 @@ public final class UpgradeCommand extends NodeCommand {
     }
 
     @Override
-    void run(NodeView node, PrintStream out) {
-        print(node.upgrade(withoutAbsent), out);
+    void run(Output out) {
+        out.print(cluster().upgrade(withoutAbsent));
     }
 }

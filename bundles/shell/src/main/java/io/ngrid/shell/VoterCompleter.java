@@ -5,13 +5,13 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** Completes the IDs of the other voters, which are the possible targets of a leadership transfer. */
+/** Completes the IDs of the voters other than the leader, which are the possible targets of a leadership transfer. */
 @Service
 public final class VoterCompleter extends StatusCompleter {
     @Override
     List<String> names(NodeStatus status) {
         return status.voters().stream()
-                .filter(voter -> !voter.equals(status.node()))
+                .filter(voter -> !voter.equals(status.leader()))
                 .map(NodeId::value)
                 .toList();
     }

@@ -1,18 +1,24 @@
 package io.ngrid.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Principal;
+import java.security.PrivilegedAction;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import javax.security.auth.Subject;
 import org.apache.karaf.shell.api.action.Command;
 import org.junit.jupiter.api.Test;
+import org.osgi.framework.BundleContext;
 
 class AccessListTest {
     private static final Path SHIPPED = Path.of("..", "..", "features", "src", "main", "etc", AccessList.PID + ".cfg");
@@ -31,6 +37,23 @@ class AccessListTest {
         }
         assertThat(shipped.getProperty("tls-init")).as("works without a node").isEqualTo("admin");
     }
+
+    /** An upgrade keeps the installed ACL file, and Karaf lets anyone run a command that it does not list. */
+    @Test
+    void unlistedCommandKeepsItsDefaultRole() {
+        BundleContext withoutAcl = (BundleContext) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {BundleContext.class}, (self, method, args) -> null);
+        Subject viewer = new Subject();
+        viewer.getPrincipals().add(new RolePrincipal("viewer"));
+        Subject.doAs(viewer, (PrivilegedAction<Object>) () -> {
+            AccessList.check(withoutAcl, "element-list", "viewer");
+            return assertThatThrownBy(() -> AccessList.check(withoutAcl, "queue-pause", "manager"))
+                    .isInstanceOf(SecurityException.class)
+                    .hasMessageStartingWith("ngrid:queue-pause needs the role manager");
+        });
+    }
+
+    private record RolePrincipal(String getName) implements Principal {}
 
     private static List<NodeCommand> commands() throws IOException {
         Path classes = Path.of("target", "classes", "io", "ngrid", "shell");

@@ -3,48 +3,77 @@ package io.ngrid.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
-import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
-import io.ngrid.api.NGridNode;
-import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.security.Principal;
+import java.security.PrivilegedAction;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.security.auth.Subject;
 import org.apache.karaf.shell.api.console.Session;
 import org.junit.jupiter.api.Test;
 
-/** Commands on a node whose published status is out of date. */
+/** The translation between commands and the management service. ShellCase runs them against a real node. */
 class CommandsTest {
     private static final String ORDERS = "orders";
+
+    private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    private final List<String> calls = new ArrayList<>();
+
+    /** The results of the service's methods by name. An exception is thrown. */
+    private final Map<String, Object> results = new HashMap<>();
 
     private DeliverySettings settings = DeliverySettings.UNSET;
     private long size = 7;
     private long dead;
-    private long redriven;
+    private boolean paused;
+    private boolean caughtUp;
+    private int width;
 
     private static <T> T fake(Class<T> type, InvocationHandler answers) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
     }
 
-    private NodeView view() {
-        DistributedQueue<?> queue = fake(DistributedQueue.class, (self, method, args) -> redriven);
-        NGridNode node = fake(
-                NGridNode.class,
-                (self, method, args) ->
-                        method.getName().equals("queues") ? List.of(QueueSettings.of(ORDERS, "string")) : queue);
-        return fake(NodeView.class, (self, method, args) -> switch (method.getName()) {
-            case "status" -> TablesTest.status(List.of());
-            case "statusNow" -> TablesTest.status(List.of(currentQueue()));
-            case "node" -> node;
-            default -> throw new AssertionError(method);
-        });
+    private Management management() {
+        return fake(
+                Management.class,
+                (self, part, actor) -> fake(part.getReturnType(), (service, method, args) -> {
+                    String name = method.getName();
+                    caughtUp |= name.equals("statusNow") || name.equals("storedSettings");
+                    if (name.equals("status") || name.equals("statusNow")) {
+                        return TablesTest.status(caughtUp ? List.of(currentQueue()) : List.of());
+                    }
+                    if (name.equals("queues")) {
+                        return List.of(
+                                new QueueSummary(ORDERS, "", "string", paused, size, 1, 2, dead, 10, 0, 0, 0, 4, 0));
+                    }
+                    calls.add((actor == null ? "" : ((Actor) actor[0]).user() + " ") + name + Arrays.toString(args));
+                    if (results.get(name) instanceof RuntimeException failure) {
+                        throw failure;
+                    }
+                    return results.get(name);
+                }));
     }
 
     private NodeStatus.QueueView currentQueue() {
@@ -61,7 +90,8 @@ class CommandsTest {
                 settings,
                 new NodeStatus.DeliveryView("orders.dlq", 2, 1, dead, 0, 0, 0, 0, 0, ""),
                 0,
-                0);
+                0,
+                paused);
     }
 
     /** Injects a field, as Karaf does. */
@@ -82,51 +112,170 @@ class CommandsTest {
         throw new AssertionError(name);
     }
 
-    private String run(NodeCommand command) {
+    /** Runs a command with pairs of field names and values. */
+    private String run(NodeCommand command, Object... fields) {
+        for (int i = 0; i < fields.length; i += 2) {
+            set(command, (String) fields[i], fields[i + 1]);
+        }
+        set(command, "management", management());
+        caughtUp = false;
+        errors.reset();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        command.run(view(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        command.run(new Output(
+                new PrintStream(bytes, true, StandardCharsets.UTF_8),
+                new PrintStream(errors, true, StandardCharsets.UTF_8),
+                width));
         return bytes.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    private static Session answering(String answer) {
+        return fake(Session.class, (self, method, args) -> answer);
     }
 
     @Test
     void showsRecentChanges() {
         assertThat(run(new QueueListCommand())).contains(ORDERS);
-        NodeCommand info = new QueueInfoCommand();
-        set(info, "queue", ORDERS);
-        assertThat(run(info)).contains("Capacity");
+        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).contains("Capacity");
+    }
+
+    @Test
+    void pauseIsEvidentButLeavesPipedColumnsUnchanged() {
+        String running = run(new QueueListCommand());
+        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).doesNotContain("Paused");
+        paused = true;
+        assertThat(run(new QueueListCommand())).isEqualTo(running);
+        assertThat(errors.toString(StandardCharsets.UTF_8)).contains("paused: orders");
+        assertThat(run(new QueueListCommand(), "noFormat", true).split("\t")).hasSize(18);
+        assertThat(errors.size()).isZero();
+        assertThat(run(new QueueListCommand(), "noFormat", true, "wide", true)).containsPattern("\t4 *\ttrue$");
+        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).containsPattern("Paused +\\| true$");
+        width = 80;
+        assertThat(run(new QueueListCommand())).contains("orders (paused)", "Consumers", "--wide");
+        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).contains("ngrid:queue-resume orders");
+        assertThat(run(new QueueListCommand(), "noFormat", true).split("\t")).hasSize(18);
+    }
+
+    @Test
+    void jsonIsPrintableAscii() {
+        results.put("write", "[\"a\u009b\u202e\u00e9\u007f" + Character.toString(0x20000) + "\"]");
+        paused = true;
+        assertThat(run(new QueueListCommand(), "json", true))
+                .isEqualTo("[\"a\\u009b\\u202e\\u00e9\\u007f\\ud840\\udc00\"]");
+        assertThat(errors.size()).isZero();
     }
 
     /** As with bin/client -b. */
     @Test
     void confirmationWithoutTerminalSuggestsForce() {
+        Session batch = fake(Session.class, (self, method, args) -> {
+            throw new UnsupportedOperationException();
+        });
         for (NodeCommand command : List.of(new QueueDeleteCommand(), new QueuePurgeCommand())) {
-            set(command, "queue", ORDERS);
-            set(command, "session", fake(Session.class, (self, method, args) -> {
-                throw new UnsupportedOperationException();
-            }));
-            assertThatThrownBy(() -> run(command))
+            assertThatThrownBy(() -> run(command, "queue", ORDERS, "session", batch))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("nothing was changed")
                     .hasMessageContaining("--force");
-            set(command, "force", true);
-            assertThat(run(command)).isEqualTo("done");
+            assertThat(run(command, "force", true)).isEqualTo("done");
         }
+        assertThat(calls).containsOnlyOnce(" delete[orders, true]", " purge[orders]");
+    }
+
+    private static ElementView element(long sequence) {
+        return new ElementView(
+                sequence,
+                ElementState.DEAD,
+                3,
+                0,
+                -1,
+                "",
+                "no stock",
+                new Content(Content.Format.TEXT, "x", 1, false, ""));
+    }
+
+    @Test
+    void deletesElementOnlyAfterYes() {
+        results.put("element", element(5));
+        assertThat(run(new ElementDeleteCommand(), "queue", ORDERS, "sequence", 5L, "session", answering("no")))
+                .isEqualTo("nothing was changed");
+        assertThat(calls).noneMatch(call -> call.contains("deleteElement"));
+        assertThat(run(new ElementDeleteCommand(), "queue", ORDERS, "sequence", 5L, "session", answering("yes")))
+                .isEqualTo("done");
+        assertThat(calls).endsWith(" deleteElement[orders, 5]");
+    }
+
+    @Test
+    void elementListNamesTheNextPage() {
+        width = 80;
+        results.put("elements", new QueueOperations.Page(List.of(element(5)), 9));
+        assertThat(run(new ElementListCommand(), "queue", ORDERS, "state", "in-flight", "from", 2L))
+                .endsWith("Next page: ngrid:element-list --state in-flight --from 9 orders");
+        assertThat(calls).containsExactly(" elements[orders, IN_FLIGHT, 2, 20]");
+        assertThatThrownBy(() -> run(new ElementListCommand(), "state", "lost"))
+                .hasMessageStartingWith("--state lost is not allowed");
+    }
+
+    @Test
+    void eventsOfAQueueIncludeItsElements() {
+        results.put(
+                "events",
+                Stream.of("orders#4", "orders2", ORDERS)
+                        .map(target -> new ClusterEvent(
+                                0, "node-1", "alice", Actor.Channel.HTTP, "action", target, false, "why"))
+                        .toList());
+        assertThat(run(new EventListCommand(), "target", ORDERS, "noFormat", true))
+                .hasLineCount(2)
+                .contains("orders#4", "FAILED: why")
+                .doesNotContain("orders2");
+    }
+
+    @Test
+    void readinessUsesItsOwnChecksWithoutWaiting() {
+        results.put("checks", List.of(new HealthCheck(false, "deadletters", "2")));
+        results.put("readiness", List.of(new HealthCheck(true, "leader", "node-2")));
+        assertThatThrownBy(() -> run(new CheckCommand())).hasMessage("1 of 1 checks failed");
+        assertThat(run(new CheckCommand(), "ready", true)).isEqualTo("OK   leader node-2");
+        assertThat(caughtUp).isFalse();
+    }
+
+    @Test
+    void passesGivenOptionsAsKeysOnBehalfOfTheUser() {
+        results.put("set", "changed");
+        Subject alice = new Subject();
+        alice.getPrincipals().addAll(List.of(new RolePrincipal("admin"), new UserPrincipal("alice")));
+        Subject.doAs(alice, (PrivilegedAction<String>)
+                () -> run(new MapSetCommand(), "map", "prices", "valueClasses", "", "ttl", "none"));
+        run(new QueueSetCommand(), "queue", ORDERS, "capacityBytes", "1MB", "maxDeliveries", "3");
+        assertThat(calls)
+                .containsExactly(
+                        "alice set[prices, {value.classes=, ttl=none}]",
+                        " set[orders, {capacity.bytes=1MB, max.deliveries=3}]");
+    }
+
+    /** Named like Karaf's principals, which the shell recognizes by their simple names. */
+    private record UserPrincipal(String getName) implements Principal {}
+
+    private record RolePrincipal(String getName) implements Principal {}
+
+    @Test
+    void invalidSettingIsReportedAsItsOption() {
+        results.put("set", new ConfigurationException("element.ttl soon is not allowed; allowed: 1h"));
+        assertThatThrownBy(() -> run(new QueueSetCommand(), "queue", ORDERS, "elementTtl", "soon"))
+                .hasMessage("--element-ttl soon is not allowed; allowed: 1h");
     }
 
     @Test
     void redriveExplainsRemainingDeadLetters() {
         NodeCommand redrive = new QueueRedriveCommand();
-        set(redrive, "queue", ORDERS);
-        redriven = 95;
-        assertThat(run(redrive)).isEqualTo("put back 95");
-        redriven = 0;
+        results.put("redrive", 95L);
+        assertThat(run(redrive, "queue", ORDERS)).isEqualTo("put back 95");
+
+        results.put("redrive", 0L);
         dead = 1_766;
         assertThat(run(redrive)).isEqualTo("put back 0 of 1766: queue orders is full, its capacity is 10 elements");
         size = 0;
         settings = settings.withCapacityBytes(1_000L);
         assertThat(run(redrive)).contains("put back 0 of 1766: ").contains("1000 bytes");
-        redriven = 5;
-        set(redrive, "max", 5L);
-        assertThat(run(redrive)).isEqualTo("put back 5 of 1771");
+        results.put("redrive", 5L);
+        assertThat(run(redrive, "max", 5L)).isEqualTo("put back 5 of 1771");
     }
 }

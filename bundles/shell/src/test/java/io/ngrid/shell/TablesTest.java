@@ -4,30 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
-import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
-import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.karaf.shell.support.table.ShellTable;
 import org.junit.jupiter.api.Test;
 
 class TablesTest {
     private static final NodeId ONE = new NodeId("node-1");
     private static final NodeId TWO = new NodeId("node-2");
-    private static final NodeStatus STATUS = new NodeStatus(
+    static final NodeStatus STATUS = new NodeStatus(
             ONE,
             "127.0.0.1:7401",
             "ngrid",
@@ -148,13 +156,13 @@ class TablesTest {
                 version);
     }
 
-    private static Stream<String> rows(ShellTable table) {
+    private static Stream<String> rows(Table table) {
         return print(table, false).lines().map(line -> line.strip().replaceAll(" *\t *", "|"));
     }
 
-    private static String print(ShellTable table, boolean format) {
+    private static String print(Table table, boolean format) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        table.print(new PrintStream(bytes, true, StandardCharsets.UTF_8), format);
+        table.printForScripts(new PrintStream(bytes, true, StandardCharsets.UTF_8), format, false);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
@@ -165,7 +173,7 @@ class TablesTest {
 
     @Test
     void escapesUserDataInCells() {
-        assertThat(print(Tables.elements(7, List.of(UNSAFE, "next"), false), false)
+        assertThat(print(ElementTables.byPosition(7, List.of(UNSAFE, "next"), false), false)
                         .lines())
                 .hasSize(2)
                 .first()
@@ -173,11 +181,11 @@ class TablesTest {
                 .contains(ESCAPED)
                 .startsWith("7");
         DeadLetter letter = new DeadLetter(1, 2, UNSAFE, "node-1", Duration.ZERO);
-        assertThat(print(Tables.deadLetterTable(List.of(letter)), false))
+        assertThat(print(ElementTables.deadLetters(List.of(letter)), false))
                 .contains(ESCAPED)
                 .hasLineCount(1);
         FileCheck file = new FileCheck(UNSAFE, "left", 0, 0, FileCheck.Verdict.LEFT_OVER, UNSAFE);
-        assertThat(print(Tables.files(new StorageReport(List.of(file))), false))
+        assertThat(print(NodeTables.files(new StorageReport(List.of(file))), false))
                 .containsSubsequence(ESCAPED, ESCAPED)
                 .hasLineCount(1);
     }
@@ -185,22 +193,22 @@ class TablesTest {
     @Test
     void truncatesLongElementsInBorderedTable() {
         List<String> elements = List.of("x".repeat(100_000), "y");
-        assertThat(print(Tables.elements(0, elements, true), true)).hasSizeLessThan(50_000);
-        assertThat(print(Tables.elements(0, elements, false), false)).contains(elements);
+        assertThat(print(ElementTables.byPosition(0, elements, true), true)).hasSizeLessThan(50_000);
+        assertThat(print(ElementTables.byPosition(0, elements, false), false)).contains(elements);
     }
 
     @Test
     void escapesPrintedAnswers() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        NodeCommand.printAnswer(UNSAFE, "absent", out);
-        NodeCommand.printAnswer(null, "absent", out);
+        Output out = new Output(new PrintStream(bytes, true, StandardCharsets.UTF_8), System.err, 0);
+        out.printOr(UNSAFE, "absent");
+        out.printOr(null, "absent");
         assertThat(bytes.toString(StandardCharsets.UTF_8).lines()).containsExactly(ESCAPED, "absent");
     }
 
     @Test
     void formatsStatus() {
-        assertThat(print(Tables.status(STATUS, List.of()), true))
+        assertThat(print(StatusTable.of(STATUS, List.of()), true))
                 .contains("node-1 at 127.0.0.1:7401")
                 .contains("because")
                 .contains("replication=2 election=2 commit=1")
@@ -217,25 +225,26 @@ class TablesTest {
         NodeStatus mixed = status(
                 List.of(peer("node-2", true, "1.1.0"), peer("node-3", true, "unknown"), peer("node-4", false, "")),
                 List.of());
-        assertThat(rows(Tables.status(mixed, List.of("a.cfg"))))
+        assertThat(rows(StatusTable.of(mixed, List.of("a.cfg"))))
                 .endsWith(
                         "Uptime|60 s", "Refused|a.cfg", "Version|1.0.0", "Peers|node-2=1.1.0 node-3=unknown node-4=-");
-        assertThat(rows(Tables.nodes(mixed)))
+        assertThat(rows(NodeTables.members(mixed)))
                 .map(row -> row.substring(row.lastIndexOf('|') + 1))
                 .containsExactly("1.0.0", "1.1.0", "unknown", "-");
-        assertThat(rows(Tables.status(status(List.of(), List.of()), List.of()))).endsWith("Version|1.0.0");
+        assertThat(rows(StatusTable.of(status(List.of(), List.of()), List.of())))
+                .endsWith("Version|1.0.0");
     }
 
     @Test
     void statusRowNamesAreUnique() {
-        assertThat(print(Tables.status(STATUS, List.of()), false).lines())
+        assertThat(print(StatusTable.of(STATUS, List.of()), false).lines())
                 .extracting(line -> line.split("\t")[0].strip())
                 .doesNotHaveDuplicates();
     }
 
     @Test
     void formatsNodes() {
-        String text = print(Tables.nodes(STATUS), false);
+        String text = print(NodeTables.members(STATUS), false);
         assertThat(text.lines()).hasSize(2);
         assertThat(text.lines().toList().get(0)).contains("node-1 (here)").contains("FOLLOWER");
         assertThat(text.lines().toList().get(1))
@@ -247,7 +256,7 @@ class TablesTest {
     /** Scripts depend on the column positions of --no-format. */
     @Test
     void newNodeColumnsComeLast() {
-        assertThat(print(Tables.nodes(STATUS), false).lines())
+        assertThat(print(NodeTables.members(STATUS), false).lines())
                 .extracting(
                         line -> Stream.of(line.split("\t")).map(String::strip).toList())
                 .containsExactly(
@@ -285,13 +294,13 @@ class TablesTest {
 
     @Test
     void formatsQueues() {
-        assertThat(print(Tables.queues(STATUS), false))
+        assertThat(print(QueueTables.list(STATUS, List.of()), false))
                 .contains("orders")
                 .contains("7")
                 .doesNotContain("Queue");
     }
 
-    private static List<List<String>> cells(ShellTable table) {
+    private static List<List<String>> cells(Table table) {
         return print(table, false)
                 .lines()
                 .map(line -> Stream.of(line.split("\t")).map(String::strip).toList())
@@ -301,7 +310,7 @@ class TablesTest {
     /** Scripts depend on the column positions of --no-format. */
     @Test
     void newQueueColumnsComeLast() {
-        assertThat(cells(Tables.queues(STATUS)).get(0))
+        assertThat(cells(QueueTables.list(STATUS, List.of())).get(0))
                 .containsExactly(
                         "orders", "string", "3", "-", "REJECT", "7", "4", "1", "11", "12", "2", "14", "17", "15",
                         "18.5 s", "node-2", "1234", "1.3");
@@ -309,16 +318,14 @@ class TablesTest {
 
     @Test
     void newMapColumnsComeLast() {
-        MapSettings prices = MapSettings.of("prices", "string", "bytes");
-        assertThat(cells(Tables.maps(STATUS, List.of(prices.withTtl(Duration.ofHours(1)))))
-                        .get(0))
+        assertThat(cells(maps(3_600_000)).get(0))
                 .containsExactly("prices", "string", "bytes", "3", "40", "5", "2", "PT1H");
-        assertThat(cells(Tables.maps(STATUS, List.of(prices))).get(0)).endsWith("-");
+        assertThat(cells(maps(0)).get(0)).endsWith("-");
     }
 
     @Test
     void formatsQueueDetails() {
-        assertThat(cells(Tables.queue(STATUS.queues().get(0))))
+        assertThat(cells(QueueTables.details(STATUS.queues().get(0))))
                 .contains(
                         List.of("Time to live", "PT1H"),
                         List.of("Most deliveries", "20"),
@@ -329,15 +336,15 @@ class TablesTest {
                         List.of("Dropped", "16"),
                         List.of("Oldest at", "node-2"),
                         List.of("In", "1234 elements/s"));
-        assertThat(cells(Tables.held(List.of(new HeldElement(5, "node-2", 2, 61_000)))))
+        assertThat(cells(ElementTables.held(List.of(new HeldElement(5, "node-2", 2, 61_000)))))
                 .containsExactly(List.of("5", "node-2", "2", "1 min"));
-        assertThat(cells(Tables.deadLetterTable(List.of(new DeadLetter(6, 20, "no stock", "", Duration.ofDays(3))))))
+        assertThat(cells(ElementTables.deadLetters(List.of(new DeadLetter(6, 20, "no stock", "", Duration.ofDays(3))))))
                 .containsExactly(List.of("6", "20", "-", "3 d", "no stock"));
     }
 
     @Test
     void formatsElements() {
-        assertThat(print(Tables.elements(5, List.of("a", "b"), false), false)
+        assertThat(print(ElementTables.byPosition(5, List.of("a", "b"), false), false)
                         .lines()
                         .toList()
                         .get(1))
@@ -349,28 +356,87 @@ class TablesTest {
     void formatsFiles() {
         StorageReport report = new StorageReport(
                 List.of(new FileCheck("group-0/vote", "epoch and vote", 2, 8192, FileCheck.Verdict.TORN, "why")));
-        assertThat(print(Tables.files(report), true)).startsWith("File").contains("Verdict", "Note");
-        assertThat(print(Tables.files(report), false)).contains("group-0/vote", "2", "8192", "TORN", "why");
+        assertThat(print(NodeTables.files(report), true)).startsWith("File").contains("Verdict", "Note");
+        assertThat(print(NodeTables.files(report), false)).contains("group-0/vote", "2", "8192", "TORN", "why");
     }
 
     @Test
-    void completesOtherVoters() {
-        assertThat(new VoterCompleter().names(STATUS)).containsExactly("node-2");
+    void completesNodesOnAFollower() {
+        assertThat(new VoterCompleter().names(STATUS)).containsExactly("node-1");
+        assertThat(new PeerCompleter().names(STATUS)).containsExactly("node-1", "node-2");
+        assertThat(new ConnectedPeerCompleter().names(status(List.of(peer("node-3", false, "")), List.of())))
+                .containsExactly("node-1");
+    }
+
+    private static Table maps(long ttlMillis) {
+        return MapTable.of(STATUS, List.of(new MapSummary("prices", "string", "bytes", 3, 40, ttlMillis)));
+    }
+
+    private static String onTerminal(Table table) {
+        return String.join("\n", new TerminalLayout(table, 80).lines());
     }
 
     @Test
-    void formatsChecksAsLines() {
-        String refused = "/etc/io.ngrid.node.cfg: port = 74o1 is not allowed";
-        assertThat(CheckCommand.checks(STATUS, List.of(refused)))
-                .extracting(HealthCheck::toString)
-                .containsExactly(
-                        "OK   state FOLLOWER: because",
-                        "OK   leader node-2",
-                        "OK   quorum 2 of 2 voters heard, 0 more may fail",
-                        "OK   writes accepted",
-                        "OK   disk 4096 bytes",
-                        "FAIL deadletters 2",
-                        "FAIL files " + refused);
-        assertThat(CheckCommand.checks(STATUS, List.of())).last().hasToString("OK   files accepted");
+    void terminalShowsReadableValues() {
+        assertThat(onTerminal(maps(200))).contains("40 B", "200ms");
+        assertThat(cells(maps(200)).get(0)).contains("40", "PT0.2S");
+        assertThat(onTerminal(QueueTables.details(STATUS.queues().get(0))))
+                .containsPattern("Time to live +1h")
+                .containsPattern("Capacity +-");
+        assertThat(onTerminal(StatusTable.of(STATUS, List.of()))).contains("4.0 KiB", "1 min");
+    }
+
+    @Test
+    void formatsNodeStatistics() {
+        NodeSummary slow = new NodeSummary(
+                "node-1",
+                true,
+                "h:1",
+                "LEADER",
+                "",
+                true,
+                MemberRole.VOTER,
+                "1.2.0",
+                0,
+                DiskHealth.SLOW,
+                0,
+                new Latency(9, 1_000, 2_000, 2_500, 3_000),
+                Latency.NONE,
+                new Latency(9, 1, 1, 1_500_000, 2_000_000),
+                new Latency(1, 1, 1, 250_000, 250_000),
+                3L << 29,
+                1L << 32,
+                Instant.parse("2030-01-31T12:00:00Z").toEpochMilli(),
+                0);
+        assertThat(onTerminal(NodeTables.statistics(List.of(slow))))
+                .containsPattern("node-1 +LEADER +2.5 ms +- +1.5 s +250 ms +1.5 GiB +2030-01-31");
+    }
+
+    @Test
+    void everyTableFitsEightyColumns() {
+        String name = "eu.orders.".repeat(10);
+        String text = "a long sentence ".repeat(30);
+        Content content = new Content(Content.Format.TEXT, text, 9_000, true, text);
+        ElementView element =
+                new ElementView(Long.MAX_VALUE, ElementState.IN_FLIGHT, 20, 1_000, 1_000, name, text, content);
+        List<Table> tables = List.of(
+                StatusTable.of(STATUS, List.of(text)),
+                NodeTables.members(STATUS),
+                NodeTables.files(
+                        new StorageReport(List.of(new FileCheck(name, text, 1, 2, FileCheck.Verdict.TORN, text)))),
+                QueueTables.list(STATUS, List.of()),
+                QueueTables.consumers(List.of(new ConsumerReport(name, name, name, 1, Latency.NONE))),
+                ElementTables.list(List.of(element)),
+                ElementTables.details(element),
+                ElementTables.deadLetters(List.of(new DeadLetter(1, 2, text, name, Duration.ofDays(3)))),
+                ClusterTables.findings(List.of(
+                        new Finding(Finding.Severity.CRITICAL, "code", Finding.Subject.QUEUE, name, text, text))),
+                ClusterTables.events(
+                        List.of(new ClusterEvent(0, name, name, Actor.Channel.JMX, "queue-purge", name, false, text))),
+                maps(1));
+        assertThat(tables)
+                .allSatisfy(table -> assertThat(onTerminal(table).lines())
+                        .hasSizeGreaterThan(2)
+                        .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80)));
     }
 }

@@ -127,6 +127,23 @@ public class RolesCase extends KarafTestSupport {
     }
 
     @Test
+    public void aViewerReadsElementsButCannotChangeThem() throws Exception {
+        Ssh viewer = shell("viewer", "ssh");
+        viewer.succeed(
+                "ngrid:findings; ngrid:node-stats; ngrid:consumer-list; ngrid:event-list; ngrid:element-list default");
+        for (String command : List.of(
+                "queue-pause none",
+                "queue-resume none",
+                "element-retry none 1",
+                "element-deliver none 1",
+                "element-move none 1 none",
+                "element-delete --force none 1")) {
+            assertTrue(
+                    command, REFUSAL.matcher(viewer.output("ngrid:" + command)).find());
+        }
+    }
+
+    @Test
     public void anAdminStillChangesTheContainer() throws Exception {
         Ssh admin = new Ssh(getSshPort());
         for (String command : List.of(

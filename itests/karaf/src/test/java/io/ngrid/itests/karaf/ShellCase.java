@@ -2,6 +2,7 @@ package io.ngrid.itests.karaf;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
@@ -65,6 +66,111 @@ public class ShellCase extends KarafTestSupport {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("karaf.data")), "certificates");
         List<String> count = shell().succeed("ngrid:tls-init " + directory + " | wc -l");
         assertTrue(count.toString(), String.join(" ", count).strip().matches("[1-9]\\d*"));
+        assertContains("tls-init", shell().output("ngrid:event-list --target " + directory));
+    }
+
+    @Test
+    public void tablesFitATerminal() throws Exception {
+        for (String command : List.of(
+                "status",
+                "node-list",
+                "node-stats",
+                "queue-list",
+                "queue-info default",
+                "map-list",
+                "log-verify",
+                "event-list",
+                "findings")) {
+            List<String> lines = shell().onTerminal(80, "ngrid:" + command);
+            assertFalse(command, lines.isEmpty());
+            lines.forEach(line -> assertTrue(command + ": " + line, line.length() <= 80 && !line.startsWith("Error")));
+        }
+        assertContains(
+                "Redelivered", shell().onTerminal(200, "ngrid:queue-list").get(0));
+        assertContains(
+                "Redelivered", shell().onTerminal(80, "ngrid:queue-list --wide").get(0));
+        String interactive = shell().type(80, "ngrid:queue-list");
+        assertContains("Consumers", interactive);
+        assertFalse(interactive, interactive.contains("Redelivered"));
+    }
+
+    @Test
+    public void scriptsGetAllColumnsWithOrWithoutATerminal() throws Exception {
+        String header =
+                "Queue | Codec | Size | Capacity | Full | Offered | Polled | Waiters | In flight | Delayed | Dead | Acked | Redelivered | Expired | Oldest | Oldest at | In/s | Out/s";
+        for (String output : List.of(
+                shell().output("ngrid:queue-list"),
+                shell().type(0, "ngrid:queue-list"),
+                shell().type(80, "ngrid:queue-list | grep --color never Queue"),
+                String.join("\n", shell().onTerminal(80, "ngrid:queue-list | cat")),
+                String.join("\n", shell().onTerminal(80, "each [1] { ngrid:queue-list } | cat")))) {
+            assertContains(header + "\n", output.replaceAll(" +", " ") + "\n");
+        }
+    }
+
+    @Test
+    public void listingsPrintOneLineOfJson() throws Exception {
+        for (String command : List.of(
+                "status",
+                "check --ready",
+                "node-list",
+                "node-stats",
+                "queue-list",
+                "map-list",
+                "log-verify",
+                "event-list",
+                "findings",
+                "consumer-list")) {
+            assertJson("ngrid:" + command + " --json");
+        }
+        for (String command : List.of("queue-info", "queue-browse", "element-list", "map-keys")) {
+            assertJson("ngrid:" + command + " --json default");
+        }
+    }
+
+    private void assertJson(String command) throws Exception {
+        String json = String.join("\n", shell().succeed(command));
+        assertTrue(command + ": " + json, json.matches("\\{\"[ -~]*}|\\[[ -~]*]"));
+    }
+
+    @Test
+    public void pausesAndChangesSingleElementsAsTheLoggedInUser() throws Exception {
+        User user = User.create("manager", "viewer", "ssh");
+        Ssh manager = new Ssh(Integer.parseInt(getSshPort()), user);
+        manager.succeed("ngrid:queue-create shell-a; ngrid:queue-create --element-ttl 1h shell-b");
+        try {
+            manager.succeed("ngrid:queue-offer shell-a first; ngrid:queue-pause shell-a | grep paused");
+            assertEquals(List.of("empty"), manager.succeed("ngrid:queue-poll shell-a"));
+            assertContains("shell-a (paused)", String.join("\n", manager.onTerminal(80, "ngrid:queue-list")));
+            assertEquals(List.of("Paused", "true"), row("ngrid:queue-info --no-format shell-a", "Paused"));
+            assertEquals(List.of("resumed"), manager.succeed("ngrid:queue-resume shell-a"));
+
+            String first = firstSequence("shell-a");
+            assertContains("\nfirst", manager.output("ngrid:element-get shell-a " + first));
+            assertJson("ngrid:element-get --json shell-a " + first);
+            assertContains("ready", manager.fail("ngrid:element-retry shell-a " + first));
+            assertContains("moved to shell-b", manager.output("ngrid:element-move shell-a " + first + " shell-b"));
+            assertError("ngrid:element-get shell-a " + first, "has no element with sequence " + first);
+
+            String delete = "ngrid:element-delete shell-b " + firstSequence("shell-b");
+            assertContains("--force", manager.fail(delete));
+            assertContains("nothing was changed", manager.type(80, delete, "no"));
+            assertContains("done", manager.type(80, delete, "yes"));
+            assertEquals(List.of(), manager.succeed("ngrid:element-list --no-format shell-b"));
+
+            List<String> events = manager.succeed("ngrid:event-list --no-format --target shell-a");
+            assertEquals(events.toString(), 6, events.size());
+            events.forEach(event -> assertContains(user.name() + "\tshell", event));
+        } finally {
+            shell().succeed("ngrid:queue-delete --force shell-a; ngrid:queue-delete --force shell-b");
+        }
+    }
+
+    private String firstSequence(String queue) throws Exception {
+        return shell().succeed("ngrid:element-list --no-format " + queue)
+                .get(0)
+                .split("\t", 2)[0]
+                .strip();
     }
 
     @Test
@@ -116,11 +222,11 @@ public class ShellCase extends KarafTestSupport {
 
     @Test
     public void H05_unknownNameErrorListsValidNames() throws Exception {
-        assertError("ngrid:queue-offer nosuch x", "there is no queue named 'nosuch' here; there are: default");
-        assertError("ngrid:queue-poll nosuch", "there is no queue named 'nosuch' here; there are: default");
-        assertError("ngrid:queue-browse nosuch", "there is no queue named 'nosuch' here; there are: default");
-        assertError("ngrid:map-get nosuch k", "there is no map named 'nosuch' here; there are: default");
-        assertError("ngrid:map-put nosuch k v", "there is no map named 'nosuch' here; there are: default");
+        assertError("ngrid:queue-offer nosuch x", "there is no queue nosuch; there are: default");
+        assertError("ngrid:queue-poll nosuch", "there is no queue nosuch; there are: default");
+        assertError("ngrid:queue-browse nosuch", "there is no queue nosuch; there are: default");
+        assertError("ngrid:map-get nosuch k", "there is no map nosuch; there are: default");
+        assertError("ngrid:map-put nosuch k v", "there is no map nosuch; there are: default");
     }
 
     @Test

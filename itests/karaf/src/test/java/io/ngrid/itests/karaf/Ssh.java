@@ -1,5 +1,6 @@
 package io.ngrid.itests.karaf;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,8 @@ import java.util.EnumSet;
 import java.util.List;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.channel.ChannelExec;
+import org.apache.sshd.client.channel.ChannelSession;
+import org.apache.sshd.client.channel.ChannelShell;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
@@ -36,13 +39,49 @@ record Ssh(int port, User user) {
         return client;
     }
 
+    private interface Channels {
+        ChannelSession open(ClientSession session) throws IOException;
+    }
+
     private Result run(String command) throws IOException {
+        return run(command, session -> session.createExecChannel(command));
+    }
+
+    /** Runs a command with a PTY, as {@code ssh -t} does, and returns its lines. */
+    List<String> onTerminal(int columns, String command) throws IOException {
+        return run(command, session -> {
+                    ChannelExec exec = session.createExecChannel(command);
+                    exec.setUsePty(true);
+                    exec.setPtyType("xterm");
+                    exec.setPtyColumns(columns);
+                    return exec;
+                })
+                .lines();
+    }
+
+    /** Types lines into an interactive shell, which has no PTY if {@code columns} is 0, and returns all that it shows. */
+    String type(int columns, String... lines) throws IOException {
+        String input = String.join("\n", lines) + "\nlogout\n";
+        return String.join(
+                "\n",
+                run(input, session -> {
+                            ChannelShell shell = session.createShellChannel();
+                            shell.setUsePty(columns > 0);
+                            shell.setPtyType("xterm");
+                            shell.setPtyColumns(columns);
+                            shell.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+                            return shell;
+                        })
+                        .lines());
+    }
+
+    private Result run(String command, Channels channels) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ClientSession session =
                 CLIENT.connect(user.name(), "127.0.0.1", port).verify(TIMEOUT).getSession()) {
             session.addPasswordIdentity(user.password());
             session.auth().verify(TIMEOUT);
-            ChannelExec exec = session.createExecChannel(command);
+            ChannelSession exec = channels.open(session);
             exec.setOut(out);
             exec.setErr(out);
             exec.open().verify(TIMEOUT);

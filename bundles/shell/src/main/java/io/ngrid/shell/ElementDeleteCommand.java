@@ -1,0 +1,31 @@
+package io.ngrid.shell;
+
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+
+@Service
+@Command(scope = "ngrid", name = "element-delete", description = "Deletes an element in any state")
+public final class ElementDeleteCommand extends ConfirmedCommand {
+    @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
+    @Completion(QueueNameCompleter.class)
+    private String queue;
+
+    @Argument(index = 1, name = "sequence", required = true, description = "Sequence of the element, from element-list")
+    private long sequence;
+
+    @Override
+    String role() {
+        return "manager";
+    }
+
+    @Override
+    void run(Output out) {
+        String state = Formats.word(queues().element(queue, sequence).state());
+        confirm(
+                "Delete the " + state + " element " + sequence + " of queue " + queue,
+                () -> queues().deleteElement(queue, sequence),
+                out);
+    }
+}

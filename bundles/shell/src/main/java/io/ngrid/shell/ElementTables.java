@@ -1,0 +1,101 @@
+package io.ngrid.shell;
+
+import static io.ngrid.shell.Column.name;
+import static io.ngrid.shell.Column.number;
+import static io.ngrid.shell.Column.preview;
+import static io.ngrid.shell.Column.text;
+import static io.ngrid.shell.Formats.duration;
+import static io.ngrid.shell.Formats.orDash;
+import static io.ngrid.shell.Formats.word;
+
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.view.HeldElement;
+import java.util.List;
+
+/** The tables of a queue's elements. */
+final class ElementTables {
+    private ElementTables() {}
+
+    /** The in-flight elements, ordered by lease expiry. */
+    static Table held(List<HeldElement> held) {
+        Table table =
+                new Table(number("Sequence", 0), name("Node", 0), number("Attempt", 0), number("Lease ends in", 0));
+        for (HeldElement element : held) {
+            table.row(element.sequence(), orDash(element.node()), element.attempt(), duration(element.leftMillis()));
+        }
+        return table.whenEmpty("nothing is in flight");
+    }
+
+    static Table deadLetters(List<DeadLetter> letters) {
+        Table table = new Table(
+                number("Sequence", 0),
+                number("Attempts", 0),
+                name("Node", 0),
+                number("Dead for", 0),
+                text("Reason", 0));
+        for (DeadLetter letter : letters) {
+            table.row(
+                    letter.sequence(),
+                    letter.attempts(),
+                    orDash(letter.node()),
+                    duration(letter.age().toMillis()),
+                    letter.reason());
+        }
+        return table.whenEmpty("no dead letters");
+    }
+
+    /** Truncates long elements in a bordered table, because the border is as wide as the longest one. */
+    static Table byPosition(long offset, List<String> elements, boolean hasBorders) {
+        Table table = new Table(number("Position", 0), preview("Element", 0));
+        for (int i = 0; i < elements.size(); i++) {
+            table.row(offset + i, hasBorders ? Printable.message(elements.get(i)) : elements.get(i));
+        }
+        return table.whenEmpty("no elements");
+    }
+
+    static Table list(List<ElementView> elements) {
+        Table table = new Table(
+                number("Sequence", 0),
+                name("State", 0),
+                number("Attempts", 0),
+                number("Age", 0),
+                number("Remaining", 1),
+                name("Node", 3),
+                number("Bytes", 4),
+                preview("Reason", 2),
+                preview("Content", 0));
+        for (ElementView element : elements) {
+            Content content = element.content();
+            table.row(
+                    element.sequence(),
+                    word(element.state()),
+                    element.attempts(),
+                    duration(element.ageMillis()),
+                    duration(element.remainingMillis()),
+                    orDash(element.node()),
+                    content.sizeBytes(),
+                    orDash(element.reason()),
+                    content.text() + (content.truncated() ? "..." : ""));
+        }
+        return table.whenEmpty("no elements");
+    }
+
+    /** Everything but the content. */
+    static Table details(ElementView element) {
+        Content content = element.content();
+        Table table = Table.properties()
+                .row("Sequence", element.sequence())
+                .row("State", word(element.state()))
+                .row("Attempts", element.attempts())
+                .row("Age", duration(element.ageMillis()))
+                .row("Remaining", duration(element.remainingMillis()))
+                .row("Node", orDash(element.node()))
+                .row("Reason", orDash(element.reason()))
+                .row("Bytes", content.sizeBytes())
+                .row("Format", word(content.format()) + (content.truncated() ? ", truncated" : ""));
+        return content.note().isEmpty() ? table : table.row("Note", content.note());
+    }
+}

@@ -1,0 +1,43 @@
+package io.ngrid.shell;
+
+import io.ngrid.spi.view.ClusterEvent;
+import java.util.List;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.jspecify.annotations.Nullable;
+
+@Service
+@Command(
+        scope = "ngrid",
+        name = "event-list",
+        description = "Lists the cluster's administrative changes, elections and membership changes, newest first")
+public final class EventListCommand extends TableCommand {
+    @Option(name = "--max", description = "Maximum number of events to show; the last 1,000 are kept")
+    private int max = 20;
+
+    @Option(name = "--target", description = "Show only the events of this queue, map or node")
+    @Completion(QueueNameCompleter.class)
+    private @Nullable String target;
+
+    @Override
+    void run(Output out) {
+        if (max < 1) {
+            throw new IllegalArgumentException("--max " + max + " is not allowed; allowed: 1 or more");
+        }
+        List<ClusterEvent> matching = monitoring().events(Integer.MAX_VALUE).stream()
+                .filter(this::matches)
+                .toList();
+        List<ClusterEvent> events = matching.stream().limit(max).toList();
+        report(out, events, ClusterTables.events(events));
+        if (matching.size() > max) {
+            note(out, "(--max " + matching.size() + " shows older events)");
+        }
+    }
+
+    /** The target of an element operation is QUEUE#SEQUENCE. */
+    private boolean matches(ClusterEvent event) {
+        return target == null || event.target().equals(target) || event.target().startsWith(target + "#");
+    }
+}

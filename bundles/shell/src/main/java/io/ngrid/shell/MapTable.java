@@ -1,0 +1,43 @@
+package io.ngrid.shell;
+
+import static io.ngrid.shell.Column.name;
+import static io.ngrid.shell.Column.number;
+import static io.ngrid.shell.Formats.bytes;
+
+import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.view.NodeStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The table of maps. */
+final class MapTable {
+    private MapTable() {}
+
+    /** Scripts depend on the positions of the columns. */
+    static Table of(NodeStatus status, List<MapSummary> summaries) {
+        Map<String, Long> ttls = summaries.stream().collect(Collectors.toMap(MapSummary::name, MapSummary::ttlMillis));
+        Table table = new Table(
+                name("Map", 0),
+                name("Keys", 3),
+                name("Values", 2),
+                number("Size", 0),
+                number("Bytes", 0),
+                number("Puts", 4),
+                number("Removes", 5),
+                number("Time to live", 1));
+        for (NodeStatus.MapView map : status.maps()) {
+            table.row(
+                    map.name(),
+                    map.keyCodec(),
+                    map.valueCodec(),
+                    map.size(),
+                    bytes(map.bytes()),
+                    map.puts(),
+                    map.removes(),
+                    Formats.ttl(Duration.ofMillis(ttls.getOrDefault(map.name(), 0L))));
+        }
+        return table.whenEmpty("no maps");
+    }
+}

@@ -1,0 +1,146 @@
+package io.ngrid.shell;
+
+import static io.ngrid.shell.Column.WIDE_ONLY;
+import static io.ngrid.shell.Column.name;
+import static io.ngrid.shell.Column.number;
+import static io.ngrid.shell.Column.text;
+import static io.ngrid.shell.Formats.DASH;
+import static io.ngrid.shell.Formats.duration;
+import static io.ngrid.shell.Formats.join;
+import static io.ngrid.shell.Formats.latency;
+import static io.ngrid.shell.Formats.orDash;
+import static io.ngrid.shell.Formats.rate;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** The tables of queues and their consumers. */
+final class QueueTables {
+    private QueueTables() {}
+
+    /** Scripts depend on the positions of the columns. */
+    static Table list(NodeStatus status, List<QueueSummary> summaries) {
+        Map<String, Integer> consumers =
+                summaries.stream().collect(Collectors.toMap(QueueSummary::name, QueueSummary::consumers));
+        Table table = new Table(
+                name("Queue", 0),
+                name("Codec", 5),
+                number("Size", 0),
+                number("Capacity", 6),
+                name("Full", 13),
+                number("Offered", 7),
+                number("Polled", 12),
+                number("Waiters", 14),
+                number("In flight", 0),
+                number("Delayed", 2),
+                number("Dead", 0),
+                number("Acked", 8),
+                number("Redelivered", 9),
+                number("Expired", 10),
+                number("Oldest", 0),
+                name("Oldest at", 11),
+                number("In/s", 3),
+                number("Out/s", 4),
+                number("Consumers", 1).notScripted(),
+                name("Paused", WIDE_ONLY).notScripted());
+        for (NodeStatus.QueueView queue : status.queues()) {
+            NodeStatus.DeliveryView deliveries = queue.deliveries();
+            table.row(
+                    new Cell(queue.name(), queue.name() + (queue.paused() ? " (paused)" : "")),
+                    queue.codec(),
+                    queue.size(),
+                    queue.capacity() == Long.MAX_VALUE ? "-" : queue.capacity(),
+                    queue.fullPolicy(),
+                    queue.offered(),
+                    queue.polled(),
+                    queue.waiters(),
+                    deliveries.inFlight(),
+                    deliveries.delayed(),
+                    deliveries.dead(),
+                    deliveries.acked(),
+                    deliveries.redelivered(),
+                    deliveries.expired(),
+                    duration(deliveries.oldestMillis()),
+                    orDash(deliveries.oldestHolder()),
+                    rate(queue.offeredPerSecond()),
+                    rate(queue.takenPerSecond()),
+                    consumers.getOrDefault(queue.name(), 0),
+                    queue.paused());
+        }
+        return table.whenEmpty("no queues");
+    }
+
+    /** The settings and statistics of one queue. */
+    static Table details(NodeStatus.QueueView queue) {
+        Table table = Table.properties();
+        DeliverySettings settings = queue.settings();
+        NodeStatus.DeliveryView deliveries = queue.deliveries();
+        table.row("Codec", queue.codec());
+        table.row("Classes", queue.classes().isEmpty() ? "-" : join(queue.classes()));
+        table.row("Capacity", queue.capacity() == Long.MAX_VALUE ? "-" : queue.capacity());
+        table.row("Capacity in bytes", Objects.toString(settings.capacityBytes(), DASH));
+        table.row("When full", queue.fullPolicy());
+        table.row("Time to live", Formats.ttl(settings.elementTtl()));
+        table.row("Most deliveries", maxDeliveries(settings));
+        table.row("Order", Boolean.TRUE.equals(settings.strict()) ? "strict" : "normal");
+        table.row("Dead letters in", orDash(deliveries.deadLetters()));
+        table.row("Ready", queue.size());
+        table.row("In flight", deliveries.inFlight());
+        table.row("Delayed", deliveries.delayed());
+        table.row("Dead", deliveries.dead());
+        table.row("Offered", queue.offered());
+        table.row("Polled", queue.polled());
+        table.row("Acknowledged", deliveries.acked());
+        table.row("Expired", deliveries.expired());
+        table.row("Dropped", deliveries.dropped());
+        table.row("Redelivered", deliveries.redelivered());
+        table.row("Oldest", duration(deliveries.oldestMillis()));
+        table.row("Oldest at", orDash(deliveries.oldestHolder()));
+        table.row("In", rate(queue.offeredPerSecond()) + " elements/s");
+        table.row("Out", rate(queue.takenPerSecond()) + " elements/s");
+        table.row("Waiters here", queue.waiters());
+        if (queue.paused()) {
+            table.row("Paused", new Cell("true", "yes: nothing is delivered until ngrid:queue-resume " + queue.name()));
+        }
+        return table;
+    }
+
+    private static Object maxDeliveries(DeliverySettings settings) {
+        Integer maxDeliveries = settings.maxDeliveries();
+        return maxDeliveries == null
+                ? DeliverySettings.DEFAULT_MAX_DELIVERIES
+                : maxDeliveries == 0 ? "-" : maxDeliveries;
+    }
+
+    static Table consumers(List<ConsumerReport> consumers) {
+        Table table = new Table(
+                name("Queue", 0),
+                name("Node", 0),
+                text("Bundle", 0),
+                number("Idle", 0),
+                number("Handled/min", 1),
+                number("p50", 2),
+                number("p99", 0),
+                number("Max", 3));
+        for (ConsumerReport consumer : consumers) {
+            Latency handling = consumer.handling();
+            table.row(
+                    consumer.queue(),
+                    consumer.node(),
+                    orDash(consumer.bundle()),
+                    duration(consumer.idleMillis()),
+                    handling.samples(),
+                    latency(handling, handling.p50Micros()),
+                    latency(handling, handling.p99Micros()),
+                    latency(handling, handling.maxMicros()));
+        }
+        return table.whenEmpty("no consumers");
+    }
+}

@@ -1,0 +1,100 @@
+package io.ngrid.shell;
+
+import static io.ngrid.shell.Formats.bytes;
+import static io.ngrid.shell.Formats.duration;
+import static io.ngrid.shell.Formats.join;
+import static io.ngrid.shell.Formats.orDash;
+
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The table of a node's status. */
+final class StatusTable {
+    private StatusTable() {}
+
+    /** Scripts depend on the order of the rows, so new rows come last. */
+    static Table of(NodeStatus status, List<String> refusedFiles) {
+        Table table = Table.properties();
+        table.row("Node", status.node() + " at " + status.address());
+        table.row("Cluster", status.cluster() + (status.clusterId().isEmpty() ? "" : " " + status.clusterId()));
+        table.row("State", status.state());
+        if (!status.reason().isEmpty()) {
+            table.row("Reason", status.reason());
+        }
+        table.row("Leader", status.leader() == null ? "none" : status.leader());
+        table.row("Epoch", status.epoch());
+        table.row("Voters", join(status.voters()));
+        NodeStatus.QuorumView quorums = status.quorums();
+        table.row(
+                "Quorums",
+                "replication=" + quorums.replication() + " election=" + quorums.election() + " commit="
+                        + quorums.commit());
+        table.row(
+                "Heard",
+                quorums.heard() + " of " + status.voters().size() + " voters, " + quorums.mayFail() + " more may fail");
+        if (!quorums.warning().isEmpty()) {
+            table.row("Warning", quorums.warning());
+        }
+        table.row("Writes", quorums.writesAllowed() ? "accepted" : "refused");
+        table.row("Log", status.log().firstIndex() + " to " + status.log().lastIndex());
+        table.row(
+                "Indexes",
+                "flushed=" + status.log().flushedIndex() + " commit="
+                        + status.log().commitIndex() + " applied="
+                        + status.applied().index() + " checkpoint="
+                        + status.applied().checkpointIndex());
+        table.row(
+                "Hash",
+                "state=" + status.applied().hash() + " agreed="
+                        + status.applied().agreedIndex());
+        table.row("Level", status.featureLevel());
+        table.row(
+                "Downtime",
+                status.downtimeMax().isZero()
+                        ? "not counted (downtime.max = 0)"
+                        : "counted up to " + duration(status.downtimeMax().toMillis()));
+        String deadLetters = deadLetters(status);
+        if (!deadLetters.isEmpty()) {
+            table.row("Dead letters", deadLetters);
+        }
+        table.row(
+                "Disk",
+                new Cell(
+                        status.disk().bytes() + " bytes",
+                        bytes(status.disk().bytes()).terminal()));
+        if (!status.disk().note().isEmpty()) {
+            table.row("Storage", status.disk().note());
+        }
+        table.row(
+                "Fsyncs",
+                status.disk().fsyncs() + ", last " + status.disk().lastFsyncMicros() + " us, longest "
+                        + status.disk().maxFsyncMicros() + " us");
+        table.row(
+                "Pending",
+                "operations=" + status.activity().pendingOperations() + " proposals="
+                        + status.activity().pendingProposals());
+        long uptime = status.activity().uptimeMillis();
+        table.row("Uptime", new Cell(uptime / 1000 + " s", duration(uptime)));
+        refusedFiles.forEach(reason -> table.row("Refused", reason));
+        table.row("Version", orDash(status.version()));
+        if (!status.peers().isEmpty()) {
+            table.row("Peers", peerVersions(status));
+        }
+        return table;
+    }
+
+    private static String peerVersions(NodeStatus status) {
+        return status.peers().stream()
+                .map(peer -> peer.node() + "=" + orDash(peer.version()))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Summarizes the non-empty dead letter queues. */
+    private static String deadLetters(NodeStatus status) {
+        return status.deadLetterQueues().stream()
+                .filter(queue -> queue.size() > 0)
+                .map(queue -> queue.size() + " in " + queue.name())
+                .collect(Collectors.joining(", "));
+    }
+}

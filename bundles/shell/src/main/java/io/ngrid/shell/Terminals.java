@@ -1,0 +1,51 @@
+package io.ngrid.shell;
+
+import java.util.Set;
+import org.apache.felix.service.command.Job;
+import org.apache.felix.service.command.Process;
+import org.apache.karaf.shell.api.console.Session;
+import org.apache.karaf.shell.api.console.Terminal;
+import org.jspecify.annotations.Nullable;
+
+/** Determines whether a command's output goes to a terminal. */
+final class Terminals {
+    /** The narrowest layout. A narrower terminal wraps the lines itself. */
+    static final int MIN_WIDTH = 80;
+
+    /** JLine reports {@code ansi} for an SSH shell without a PTY, and {@code dumb} for redirected streams. */
+    private static final Set<String> NOT_TERMINALS = Set.of("", "ansi", "dumb", "dumb-color");
+
+    private Terminals() {}
+
+    /** Returns the width of the terminal, or 0 if the output goes to a pipe, a file or a client without a terminal. */
+    static int width(Session session) {
+        return isRedirected(Process.Utils.current()) ? 0 : sessionWidth(session);
+    }
+
+    /** Gogo does not tell a command in a closure that the closure is piped, so the enclosing jobs are checked too. */
+    private static boolean isRedirected(@Nullable Process process) {
+        if (process == null || !process.isTty(1)) {
+            return true;
+        }
+        for (Job job = process.job().parent(); job != null; job = job.parent()) {
+            if (job.processes().stream().anyMatch(enclosing -> !enclosing.isTty(1))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static int sessionWidth(Session session) {
+        Terminal terminal = session.getTerminal();
+        if (terminal != null) {
+            return width(terminal.getType(), terminal.getWidth());
+        }
+        // A single SSH command has no Terminal. If the client requested a PTY, Karaf sets these variables.
+        String columns = String.valueOf(session.get("COLUMNS"));
+        return columns.matches("\\d{1,5}") ? width(session.get("TERM"), Integer.parseInt(columns)) : 0;
+    }
+
+    private static int width(@Nullable Object type, int columns) {
+        return type == null || NOT_TERMINALS.contains(type.toString()) ? 0 : Math.max(MIN_WIDTH, columns);
+    }
+}
