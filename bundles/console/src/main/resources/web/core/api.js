@@ -1,0 +1,84 @@
+/** @import {Query} from "./route.js" */
+
+/** Monitoring answers from memory, so a longer silence means that the node is gone or frozen. */
+const MONITORING_TIMEOUT_MILLIS = 8_000;
+const CLUSTER_TIMEOUT_MILLIS = 90_000;
+const PAGE_LIMIT = 1_000;
+
+/** Fires `expired` when the server no longer accepts the session. */
+export const sessions = new EventTarget();
+
+export class ApiError extends Error {
+  /**
+   * @param {string} code the `error` of the API, or `no-answer`
+   * @param {string} message
+   * @param {boolean} uncertain whether a change may have happened
+   */
+  constructor(code, message, uncertain) {
+    super(message);
+    this.code = code;
+    this.uncertain = uncertain;
+  }
+}
+
+/**
+ * Narrows a caught value, and lets programming errors through.
+ * @param {unknown} error
+ */
+export function asApiError(error) {
+  if (error instanceof ApiError) return error;
+  throw error;
+}
+
+/**
+ * @param {string} path
+ * @param {number} timeoutMillis
+ * @param {Query} [body]
+ * @returns {Promise<any>}
+ */
+async function request(path, timeoutMillis, body) {
+  let response, result;
+  try {
+    response = await fetch(`api/${path}`, {
+      method: body ? "POST" : "GET",
+      headers: { "X-NGrid-Console": "1", ...(body && { "Content-Type": "application/json" }) },
+      body: body && JSON.stringify(body),
+      signal: AbortSignal.timeout(timeoutMillis),
+    });
+    result = await response.json();
+  } catch {
+    const problem = response && !response.ok ? `answered with status ${response.status}` : "did not answer";
+    throw new ApiError("no-answer", `the server at ${location.host} ${problem}`, body !== undefined);
+  }
+  if (response.ok) return result;
+  if (response.status === 401 && path !== "login") sessions.dispatchEvent(new Event("expired"));
+  throw new ApiError(result.error, result.message ?? `status ${response.status}`, result.outcome === "unknown");
+}
+
+/** @type {(route: string, query: Query) => string} */
+const withQuery = (route, query) =>
+  `${route}?${new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]))}`;
+
+/** @type {(route: string, query?: Query) => Promise<any>} */
+export const monitor = (route, query = {}) => request(withQuery(route, query), MONITORING_TIMEOUT_MILLIS);
+
+/** @type {(route: string, query: Query) => Promise<any>} */
+export const get = (route, query) => request(withQuery(route, query), CLUSTER_TIMEOUT_MILLIS);
+
+/** @type {(route: string, body?: Query) => Promise<any>} */
+export const post = (route, body = {}) => request(route, CLUSTER_TIMEOUT_MILLIS, body);
+
+/**
+ * Lists all queues or maps, so that filtering and sorting need no request and work while the node is gone.
+ * @param {"queues" | "maps"} route
+ * @returns {Promise<any[]>}
+ */
+export async function listAll(route) {
+  const byName = new Map();
+  for (let offset = 0, total = 1; offset < total; offset += PAGE_LIMIT) {
+    const page = await monitor(route, { offset, limit: PAGE_LIMIT });
+    for (const item of page[route]) byName.set(item.name, item);
+    total = page.total;
+  }
+  return [...byName.values()];
+}

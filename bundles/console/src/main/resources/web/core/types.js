@@ -1,0 +1,81 @@
+// The results of the HTTP API, as described in docs/http-api.md, and the contract between the frame and its views.
+
+/** @typedef {"viewer" | "manager" | "admin"} Role */
+/** @typedef {{user: string, role: Role}} Session */
+/** @typedef {{samples: number, p50Micros: number, p90Micros: number, p99Micros: number, maxMicros: number}} Latency */
+/** @typedef {{format: "TEXT" | "JSON" | "HEX", text: string, sizeBytes: number, truncated: boolean, note: string}} Content */
+/** @typedef {{queue: string, node: string, bundle: string, idleMillis: number, handling: Latency}} Consumer */
+/** @typedef {{name: string, keyCodec: string, valueCodec: string, size: number, bytes: number, ttlMillis: number}} MapSummary */
+/** @typedef {{key: string, version: number, value: Content}} Entry */
+/** @typedef {Record<string, string>} Settings */
+
+/**
+ * @typedef {{name: string, node: string, state: string, reason: string, leader: string | null, epoch: number,
+ *   voters: number, votersHeard: number, mayFail: number, writesAllowed: boolean, featureLevel: number,
+ *   version: string}} Cluster
+ */
+
+/**
+ * @typedef {{queues: number, maps: number, ready: number, delayed: number, inFlight: number, dead: number,
+ *   offeredPerSecond: number, takenPerSecond: number, consumers: number}} Totals
+ */
+
+/**
+ * @typedef {{severity: "CRITICAL" | "WARNING", code: string, subject: "CLUSTER" | "NODE" | "QUEUE" | "MAP",
+ *   name: string, summary: string, advice: string}} Finding
+ */
+
+/**
+ * @typedef {{node: string, local: boolean, address: string, state: string, reason: string, leader: boolean,
+ *   role: string, version: string, lagEntries: number, disk: string, reportAgeMillis: number, writes: Latency,
+ *   reads: Latency, fsyncs: Latency, acks: Latency, diskFreeBytes: number, diskTotalBytes: number,
+ *   certificateExpiryMillis: number, consumers: number}} NodeSummary
+ */
+
+/**
+ * @typedef {{name: string, source: string, codec: string, paused: boolean, ready: number, delayed: number,
+ *   inFlight: number, dead: number, capacity: number, offeredPerSecond: number, takenPerSecond: number,
+ *   oldestMillis: number, consumers: number, handlingP99Micros: number}} Queue
+ */
+
+/**
+ * @typedef {{timeMillis: number, backlog: number, inFlight: number, offeredPerSecond: number, takenPerSecond: number,
+ *   oldestMillis: number, handlingP99Micros: number}} Sample
+ */
+
+/**
+ * @typedef {{sequence: number, state: "READY" | "DELAYED" | "IN_FLIGHT" | "DEAD", attempts: number, ageMillis: number,
+ *   remainingMillis: number, node: string, reason: string, content: Content}} QueueElement
+ */
+
+/**
+ * @typedef {{timeMillis: number, node: string, user: string, channel: string, action: string, target: string,
+ *   succeeded: boolean, result: string}} ClusterEvent
+ */
+
+/**
+ * @typedef {{timeMillis: number, cluster: Cluster, findings: Finding[], nodes: NodeSummary[], totals: Totals,
+ *   history: Sample[], queues: Queue[], events: ClusterEvent[]}} Overview
+ */
+
+/** @typedef {{queue: Queue, consumers: Consumer[], history: Sample[], findings: Finding[]}} QueueDetail */
+
+/**
+ * What the frame offers to a view.
+ * @typedef {object} Context
+ * @property {string} name the queue or map in the address
+ * @property {(role: Role) => boolean} may whether the user has a role
+ * @property {() => void} redraw
+ * @property {() => void} changed reports that the user has changed something, or may have
+ */
+
+/**
+ * @typedef {object} View
+ * @property {(overview: Overview, stale: boolean) => import("./dom.js").Child} render
+ * @property {() => Promise<unknown>} [poll] reads what the node answers from memory; called at every refresh
+ * @property {(again: boolean) => void} [read] reads what needs a quorum; called when the address changes, and with
+ *   `again` after a change or an outage
+ * @property {() => void} [dispose]
+ */
+
+export {};

@@ -1,0 +1,157 @@
+// Holds the session, selects the view for the address, and refreshes it.
+import { asApiError, monitor, post, sessions } from "./core/api.js";
+import { render, visible } from "./core/dom.js";
+import { Resource } from "./core/resource.js";
+import { link, page } from "./core/route.js";
+import { theme } from "./core/theme.js";
+import { closeDialogs, showFailure } from "./parts/dialogs.js";
+import { polled } from "./parts/loaded.js";
+import { eventsView } from "./views/events.js";
+import { frame, SECTIONS } from "./views/frame.js";
+import { loginView } from "./views/login.js";
+import { mapView } from "./views/map.js";
+import { mapsView } from "./views/maps.js";
+import { nodesView } from "./views/nodes.js";
+import { overviewView } from "./views/overview.js";
+import { queueView } from "./views/queue.js";
+import { queuesView } from "./views/queues.js";
+
+/** @import {Context, Overview, Session, View} from "./core/types.js" */
+
+const REFRESH_MILLIS = 2_000;
+const ROLES = ["viewer", "manager", "admin"];
+
+/** @type {Record<string, (context: Context) => View>} */
+const LISTS = { "": overviewView, nodes: nodesView, queues: queuesView, maps: mapsView, events: eventsView };
+/** @type {Record<string, (context: Context) => View>} */
+const DETAILS = { queues: queueView, maps: mapView };
+
+const root = /** @type {HTMLElement} */ (document.getElementById("app"));
+
+/** @type {Session | undefined} */
+let session;
+/** @type {ReturnType<typeof loginView> | undefined} */
+let login;
+/** @type {{key: string, section: string, name: string, view: View} | undefined} */
+let current;
+/** @type {Resource<Overview>} */
+let overview = new Resource(redraw);
+let refreshes = 0;
+let timer = 0;
+
+function redraw() {
+  if (!session || !current) {
+    render(root, login?.());
+    return;
+  }
+  const { key, section, name, view } = current;
+  const stale = overview.error !== undefined;
+  const marker = stale
+    ? "(disconnected) "
+    : overview.data?.findings.length
+      ? `(${overview.data.findings.length}) `
+      : "";
+  document.title = visible(`${marker}${name || SECTIONS[section]} · NGrid`);
+  render(
+    root,
+    frame(
+      { session, section, overview, logOut },
+      key,
+      polled(overview, (data) => view.render(data, stale)),
+    ),
+  );
+}
+
+const isAvailable = () => !overview.error && overview.data?.cluster.writesAllowed;
+
+async function refresh() {
+  clearTimeout(timer);
+  const number = ++refreshes;
+  if (!session || document.hidden) return;
+  const wasAvailable = isAvailable() !== false;
+  try {
+    await Promise.all([overview.load(() => monitor("overview")), current?.view.poll?.()]);
+    if (!wasAvailable && isAvailable()) current?.view.read?.(true);
+  } finally {
+    if (number === refreshes) timer = setTimeout(refresh, REFRESH_MILLIS);
+  }
+}
+
+function changed() {
+  current?.view.read?.(true);
+  redraw();
+  void refresh();
+}
+
+function navigate() {
+  if (!session) return;
+  const { section, name } = page();
+  const views = name ? DETAILS : LISTS;
+  if (!Object.hasOwn(views, section)) {
+    location.replace(link(""));
+    return;
+  }
+  const key = link(section, name);
+  const entering = key !== current?.key;
+  if (entering) {
+    leave();
+    const rank = ROLES.indexOf(session.role);
+    const view = views[section]({ name, redraw, changed, may: (role) => rank >= ROLES.indexOf(role) });
+    current = { key, section, name, view };
+    void refresh();
+  }
+  redraw();
+  if (entering) {
+    scrollTo(0, 0);
+    root.querySelector("main")?.focus({ preventScroll: true });
+  }
+  current?.view.read?.(false);
+  redraw();
+}
+
+function leave() {
+  current?.view.dispose?.();
+  current = undefined;
+  closeDialogs();
+}
+
+/** @param {Session} started */
+function enter(started) {
+  session = started;
+  navigate();
+}
+
+/** @param {string} remark */
+function showLogin(remark) {
+  leave();
+  session = undefined;
+  overview = new Resource(redraw);
+  login = loginView(remark, redraw, enter);
+  document.title = "Log in · NGrid";
+  redraw();
+  root.querySelector("input")?.focus();
+}
+
+function logOut() {
+  post("logout").then(
+    () => showLogin(""),
+    (error) => session && showFailure("Log out", asApiError(error)),
+  );
+}
+
+/** @param {KeyboardEvent} event */
+function focusFilter(event) {
+  const typing = event.target instanceof Element && event.target.closest("input, textarea, select, dialog");
+  const filter = root.querySelector("input[type=search]");
+  if (event.key === "/" && !typing && !event.ctrlKey && !event.metaKey && filter instanceof HTMLElement) {
+    event.preventDefault();
+    filter.focus();
+  }
+}
+
+addEventListener("hashchange", navigate);
+addEventListener("keydown", focusFilter);
+document.addEventListener("visibilitychange", refresh);
+theme.addEventListener("change", redraw);
+sessions.addEventListener("expired", () => session && showLogin("Your session has ended. Log in to continue."));
+monitor("session").then(enter, () => showLogin(""));

@@ -1,0 +1,192 @@
+import { asApiError } from "../core/api.js";
+import { h, render } from "../core/dom.js";
+import { sentence } from "../core/format.js";
+import { button, notice } from "./widgets.js";
+
+/** @import {ApiError} from "../core/api.js" */
+/** @import {Child} from "../core/dom.js" */
+/** @import {Context} from "../core/types.js" */
+
+/**
+ * @typedef {object} Field
+ * @property {string} name
+ * @property {string} label
+ * @property {string} [value]
+ * @property {string} [hint]
+ * @property {string[]} [options] makes it a choice
+ * @property {boolean} [multiline]
+ * @property {boolean} [required]
+ * @property {string} [mustEqual] the text that the user has to type
+ */
+
+/**
+ * @typedef {object} Question
+ * @property {string} title
+ * @property {Child} [text]
+ * @property {Field[]} [fields]
+ * @property {string} confirm the label of the button
+ * @property {boolean} [danger]
+ * @property {(values: Record<string, string>) => Promise<string>} run makes the change, and describes the result
+ */
+
+const TOAST_MILLIS = 6_000;
+const UNCERTAIN = " The change may have been made: check before you repeat it.";
+
+/** @param {ApiError} error */
+const failure = (error) => notice("bad", sentence(error.message), error.uncertain && UNCERTAIN);
+
+/** @param {string} text */
+function toast(text) {
+  const element = document.createElement("div");
+  render(element, notice("good", text));
+  document.getElementById("toasts")?.append(element);
+  setTimeout(() => element.remove(), TOAST_MILLIS);
+}
+
+/**
+ * Creates a modal dialog that removes itself when it is closed. The caller fills and shows it.
+ * @param {string} label
+ */
+export function createDialog(label) {
+  const dialog = Object.assign(document.createElement("dialog"), { ariaLabel: label });
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  return dialog;
+}
+
+export function closeDialogs() {
+  document.querySelectorAll("dialog").forEach((dialog) => dialog.close());
+}
+
+/**
+ * A failure stays on the screen until the user has seen it.
+ * @param {string} title
+ * @param {ApiError} error
+ */
+export function showFailure(title, error) {
+  const dialog = createDialog(title);
+  render(
+    dialog,
+    h(
+      "div.stack",
+      null,
+      h("h2", null, title),
+      failure(error),
+      h(
+        "footer",
+        null,
+        button("Close", () => dialog.close()),
+      ),
+    ),
+  );
+  dialog.showModal();
+}
+
+/** @type {Set<string>} */
+const running = new Set();
+
+/**
+ * Makes a change that needs no confirmation. A second click while it is in progress does nothing.
+ * @param {Context} context
+ * @param {string} title names the change and its target
+ * @param {() => Promise<string>} run
+ */
+export async function perform(context, title, run) {
+  if (running.has(title)) return;
+  running.add(title);
+  document.body.classList.add("busy");
+  try {
+    toast(await run());
+  } catch (error) {
+    showFailure(title, asApiError(error));
+  } finally {
+    running.delete(title);
+    document.body.classList.toggle("busy", running.size > 0);
+    context.changed();
+  }
+}
+
+/**
+ * Asks before a change. After a failure, the dialog stays open with the user's input.
+ * @param {Context} context
+ * @param {Question} question
+ */
+export function ask(context, { title, text, fields = [], confirm, danger, run }) {
+  const dialog = createDialog(title);
+  let pending = false;
+
+  /** @param {SubmitEvent & {target: HTMLFormElement}} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (pending) return;
+    const form = new FormData(event.target);
+    pending = true;
+    draw();
+    try {
+      toast(await run(Object.fromEntries(fields.map(({ name }) => [name, String(form.get(name))]))));
+      dialog.close();
+    } catch (error) {
+      pending = false;
+      if (dialog.open) draw(asApiError(error));
+      else showFailure(title, asApiError(error));
+    }
+    context.changed();
+  }
+
+  /** @param {ApiError} [error] */
+  function draw(error) {
+    const footer = h(
+      "footer",
+      null,
+      // A request that was sent cannot be cancelled.
+      h("button.button", { type: "button", onclick: () => dialog.close() }, pending ? "Close" : "Cancel"),
+      h(
+        "button.button.primary",
+        { class: danger && "danger", "aria-disabled": pending },
+        pending ? "Working…" : confirm,
+      ),
+    );
+    render(
+      dialog,
+      h(
+        "form.stack",
+        { onsubmit: submit },
+        h("h2", null, title),
+        text && h("p.muted.wrap", null, text),
+        fields.map(field),
+        error && failure(error),
+        footer,
+      ),
+    );
+  }
+
+  draw();
+  dialog.showModal();
+}
+
+/** @param {Field} field */
+function field({ name, label, value, hint, options, multiline, required, mustEqual }) {
+  const id = `field-${name}`;
+  const props = { id, name, required: required || mustEqual !== undefined, "aria-describedby": hint && `${id}-hint` };
+  const typed = { ...props, value, autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+  /** @param {{target: HTMLInputElement}} event */
+  const check = ({ target }) =>
+    target.setCustomValidity(target.value === mustEqual ? "" : `Type ${mustEqual} to confirm.`);
+  const control = options
+    ? h(
+        "select",
+        props,
+        options.map((option) => h("option", { value: option, selected: option === value }, option)),
+      )
+    : multiline
+      ? h("textarea", { ...typed, rows: 7 })
+      : h("input", { ...typed, oninput: mustEqual !== undefined && check });
+  return h("div.field", null, h("label", { for: id }, label), control, hint && h("small", { id: `${id}-hint` }, hint));
+}
+
+/**
+ * A field in which the user repeats a name, for changes that destroy many elements or entries.
+ * @param {string} name
+ * @returns {Field}
+ */
+export const confirmation = (name) => ({ name: "confirmation", label: `Type ${name} to confirm`, mustEqual: name });

@@ -1,0 +1,46 @@
+import { h } from "../core/dom.js";
+import { date, NONE, time } from "../core/format.js";
+import { link } from "../core/route.js";
+import { badge, faint } from "./widgets.js";
+
+/** @import {ClusterEvent} from "../core/types.js" */
+/** @import {Column} from "./table.js" */
+
+/** @type {Record<string, string>} */
+const CHANNELS = { SHELL: "shell", JAVA: "Java", CLUSTER: "cluster" };
+
+/** @param {ClusterEvent} event */
+export const eventKey = (event) => `${event.timeMillis} ${event.node} ${event.action} ${event.target}`;
+
+/** @param {ClusterEvent} event */
+function target({ action, target }) {
+  const section = /^(queue|element)-/.test(action) ? "queues" : action.startsWith("map-") ? "maps" : "";
+  if (!target) return faint(NONE);
+  return section ? h("a", { href: link(section, target.split("#")[0]) }, target) : target;
+}
+
+export const EVENT_COLUMNS = /** @satisfies {Record<string, Column<ClusterEvent>>} */ ({
+  time: {
+    title: "Time",
+    kind: "tight",
+    cell: ({ timeMillis }) =>
+      h(
+        "time.muted",
+        { datetime: new Date(timeMillis).toISOString(), title: new Date(timeMillis).toString() },
+        date(timeMillis) !== date(Date.now()) && `${date(timeMillis)} `,
+        time(timeMillis),
+      ),
+  },
+  action: {
+    title: "Action",
+    cell: (event) => [h("strong", null, event.action), !event.succeeded && [" ", badge("bad", "Failed")]],
+  },
+  target: { title: "Target", kind: "prose", cell: target },
+  user: {
+    title: "By",
+    kind: "prose",
+    cell: ({ user, channel }) => [user, h("span.muted", null, user && " via ", CHANNELS[channel] ?? channel)],
+  },
+  node: { title: "Node", cell: (event) => event.node },
+  result: { title: "Result", kind: "prose", cell: (event) => event.result },
+});

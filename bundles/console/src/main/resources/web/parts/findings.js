@@ -1,0 +1,51 @@
+import { h } from "../core/dom.js";
+import { link } from "../core/route.js";
+import { icon } from "./icons.js";
+
+/** @import {Finding} from "../core/types.js" */
+
+/** @param {Finding} finding */
+export const toneOf = (finding) => (finding.severity === "CRITICAL" ? "bad" : "warn");
+
+/**
+ * @param {Finding[]} findings
+ * @param {boolean} linked whether each has a link to the page on which it can be examined
+ */
+export function findingList(findings, linked) {
+  return h(
+    "ul",
+    { "aria-label": "Findings" },
+    findings.map((finding) => {
+      const target = linked && destination(finding);
+      return h(
+        "li.finding",
+        { key: `${finding.code} ${finding.name}`, class: toneOf(finding) },
+        icon(toneOf(finding)),
+        h(
+          "div",
+          null,
+          h("span.unseen", null, finding.severity === "CRITICAL" ? "Critical: " : "Warning: "),
+          h("strong", null, finding.summary),
+          h("p.muted", null, finding.advice),
+        ),
+        target && h("a.button", { href: target.href }, target.text, h("span.unseen", null, ` ${finding.name}`)),
+      );
+    }),
+  );
+}
+
+/**
+ * The findings about the subject of a page.
+ * @param {Finding[]} findings
+ */
+export const findingCard = (findings) => findings.length > 0 && h("div.card", null, findingList(findings, false));
+
+/** @param {Finding} finding */
+function destination({ code, subject, name }) {
+  if (code === "dead-letters") return { text: "View dead letters", href: link("queues", name, { state: "DEAD" }) };
+  if (code === "stalled") return { text: "View queue", href: link("queues", name, { state: "IN_FLIGHT" }) };
+  if (subject === "QUEUE") return { text: "View queue", href: link("queues", name) };
+  if (code === "more") return { text: "View queues", href: link("queues") };
+  if (subject === "MAP" || code === "maps-memory") return { text: "View maps", href: link("maps", name) };
+  return { text: "View nodes", href: link("nodes") };
+}

@@ -1,0 +1,64 @@
+import { h } from "../core/dom.js";
+import { count, duration, micros, NONE, rate } from "../core/format.js";
+import { link } from "../core/route.js";
+import { amount, badge, faint, toned } from "./widgets.js";
+
+/** @import {Child} from "../core/dom.js" */
+/** @import {Queue} from "../core/types.js" */
+/** @import {SortableColumn} from "./table.js" */
+
+/** @param {Queue} queue */
+export const unconsumed = (queue) => queue.consumers === 0 && !queue.source;
+
+/**
+ * A missing consumer is a warning only while elements wait for it.
+ * @param {Queue} queue
+ */
+export const queueBadges = (queue) => [
+  queue.paused && badge("warn", "Paused"),
+  unconsumed(queue) && badge(queue.ready > 0 ? "warn" : "neutral", "No consumer"),
+];
+
+/**
+ * @param {string} title
+ * @param {Exclude<keyof Queue, "name" | "source" | "codec" | "paused">} id
+ * @param {string} kind
+ * @param {(value: number, queue: Queue) => Child} show
+ * @returns {SortableColumn<Queue>}
+ */
+function figure(title, id, kind, show = (value) => amount(value)) {
+  return {
+    title,
+    kind: `number ${kind}`,
+    sort: { id, by: (queue) => queue[id] },
+    cell: (queue) => show(queue[id], queue),
+  };
+}
+
+/** @type {SortableColumn<Queue>[]} */
+export const QUEUE_COLUMNS = [
+  {
+    title: "Queue",
+    kind: "prose",
+    sort: { id: "name", by: (queue) => queue.name },
+    cell: (queue) =>
+      h("div.row.dense", null, h("a", { href: link("queues", queue.name) }, queue.name), queueBadges(queue)),
+  },
+  figure("Ready", "ready", ""),
+  figure("Delayed", "delayed", "optional"),
+  figure("In flight", "inFlight", "secondary"),
+  figure("Dead", "dead", "", (dead, { name }) =>
+    dead === 0
+      ? faint("0")
+      : h(
+          "a",
+          { href: link("queues", name, { state: "DEAD" }), "aria-label": `${dead} dead in ${name}` },
+          toned("warn", count(dead)),
+        ),
+  ),
+  figure("Offered/s", "offeredPerSecond", "secondary", (value) => amount(value, rate)),
+  figure("Taken/s", "takenPerSecond", "secondary", (value) => amount(value, rate)),
+  figure("Oldest", "oldestMillis", "optional", (value) => (value > 0 ? duration(value) : faint(NONE))),
+  figure("Handling p99", "handlingP99Micros", "optional", (value) => (value > 0 ? micros(value) : faint(NONE))),
+  figure("Consumers", "consumers", "secondary"),
+];

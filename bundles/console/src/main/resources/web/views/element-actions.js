@@ -1,0 +1,81 @@
+import { ApiError, asApiError, listAll, post } from "../core/api.js";
+import { plural, sentence } from "../core/format.js";
+import { ask, perform, showFailure } from "../parts/dialogs.js";
+import { button } from "../parts/widgets.js";
+
+/** @import {Context, Queue, QueueElement} from "../core/types.js" */
+
+/**
+ * The buttons that change some elements, all of which are in one state.
+ * @param {Context} context
+ * @param {QueueElement["state"]} state
+ * @param {number[]} sequences
+ * @param {(sequence: number) => void} done called for each element that was changed
+ */
+export function elementActions(context, state, sequences, done) {
+  const queue = context.name;
+  const subject = sequences.length === 1 ? `element ${sequences[0]}` : plural(sequences.length, "element");
+  const remaining = [...sequences];
+  const held = state === "IN_FLIGHT" ? " A consumer that is already handling an element is not stopped." : "";
+
+  /**
+   * Stops at the first failure and says how far it got. Another attempt continues with the element that failed.
+   * @param {string} operation
+   * @param {string} result
+   * @param {string} [target]
+   */
+  async function each(operation, result, target) {
+    while (remaining.length > 0) {
+      const [sequence] = remaining;
+      try {
+        await post(`element/${operation}`, { queue, sequence, target });
+      } catch (failure) {
+        const { code, message, uncertain } = asApiError(failure);
+        const progress = `Stopped at element ${sequence}, after ${sequences.length - remaining.length} of ${sequences.length}. `;
+        throw new ApiError(code, (sequences.length > 1 ? progress : "") + sentence(message), uncertain);
+      }
+      remaining.shift();
+      done(sequence);
+    }
+    return result;
+  }
+
+  const retry = () => perform(context, `Retry ${subject}`, () => each("retry", `Returned ${subject} to ${queue}.`));
+  const deliver = () => perform(context, `Deliver ${subject}`, () => each("deliver", `Ended the delay of ${subject}.`));
+
+  const remove = () =>
+    ask(context, {
+      title: `Delete ${subject} from ${queue}?`,
+      text: `This cannot be undone.${held}`,
+      confirm: "Delete",
+      danger: true,
+      run: () => each("delete", `Deleted ${subject}.`),
+    });
+
+  /** @param {Queue[]} queues */
+  const move = (queues) =>
+    ask(context, {
+      title: `Move ${subject}`,
+      text: `Each element is removed from ${queue} and appended to the target in one atomic step.${held}`,
+      fields: [
+        {
+          name: "target",
+          label: "Target queue",
+          hint: "Its codec must be compatible.",
+          options: ["", ...queues.map(({ name }) => name).filter((name) => name !== queue)],
+          required: true,
+        },
+      ],
+      confirm: "Move",
+      run: ({ target }) => each("move", `Moved ${subject} to ${target}.`, target),
+    });
+
+  return (
+    context.may("manager") && [
+      state === "DEAD" && button("Retry", retry, { kind: "primary" }),
+      state === "DELAYED" && button("Deliver now", deliver, { kind: "primary" }),
+      button("Move", () => listAll("queues").then(move, (error) => showFailure(`Move ${subject}`, asApiError(error)))),
+      button("Delete", remove, { kind: "danger" }),
+    ]
+  );
+}

@@ -1,0 +1,67 @@
+import { get } from "../core/api.js";
+import { h } from "../core/dom.js";
+import { count, duration, label } from "../core/format.js";
+import { Resource } from "../core/resource.js";
+import { numberParameter } from "../core/route.js";
+import { contentViewer } from "../parts/content.js";
+import { drawer } from "../parts/drawer.js";
+import { fetched } from "../parts/loaded.js";
+import { badge, facts } from "../parts/widgets.js";
+import { elementActions } from "./element-actions.js";
+
+/** @import {Child} from "../core/dom.js" */
+/** @import {Context, QueueElement} from "../core/types.js" */
+
+/**
+ * Shows the element that the parameter `element` names.
+ * @param {Context} context
+ */
+export function elementPanel(context) {
+  /** @type {Resource<{element: QueueElement, content: () => Child}>} */
+  const resource = new Resource(draw);
+  const panel = drawer("element");
+
+  function draw() {
+    const sequence = numberParameter("element");
+    panel.show(sequence === undefined ? undefined : `Element ${sequence} of ${context.name}`, () =>
+      fetched(resource, context.changed, ({ element, content }) => [
+        facts(describe(element)),
+        element.reason &&
+          h(
+            "div.stack",
+            null,
+            h("h3", null, "Reason"),
+            h("pre.content.reason", { tabindex: 0, role: "group", "aria-label": "Reason" }, element.reason),
+          ),
+        content(),
+        h("div.row", null, elementActions(context, element.state, [element.sequence], panel.close)),
+      ]),
+    );
+  }
+
+  return {
+    dispose: panel.dispose,
+    /** @param {boolean} again */
+    read(again) {
+      const sequence = numberParameter("element");
+      resource.follow(sequence?.toString(), again, async () => {
+        const element = await get("element", { queue: context.name, sequence });
+        return { element, content: contentViewer("Content", element.content, draw) };
+      });
+      draw();
+    },
+  };
+}
+
+/** @param {QueueElement} element */
+function describe({ state, attempts, ageMillis, remainingMillis, node }) {
+  /** @type {[string, Child][]} */
+  const rows = [
+    ["State", badge(state === "DEAD" ? "warn" : "info", label(state))],
+    ["Attempts", count(attempts)],
+    [state === "DEAD" ? "Failed" : "Offered", ageMillis >= 0 && `${duration(ageMillis)} ago`],
+    [state === "DELAYED" ? "Due" : "Lease ends", remainingMillis >= 0 && `in ${duration(remainingMillis)}`],
+    [state === "IN_FLIGHT" ? "Held by" : "Last held by", node],
+  ];
+  return rows.filter(([, value]) => value);
+}

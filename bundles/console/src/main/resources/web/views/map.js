@@ -1,0 +1,156 @@
+import { get, monitor, post } from "../core/api.js";
+import { h } from "../core/dom.js";
+import { bytes, count } from "../core/format.js";
+import { Resource } from "../core/resource.js";
+import { go, link, linkHere, parameter } from "../core/route.js";
+import { contentViewer } from "../parts/content.js";
+import { ask } from "../parts/dialogs.js";
+import { drawer } from "../parts/drawer.js";
+import { fetched, polled } from "../parts/loaded.js";
+import { deleteButton, settingsCard, TEXT_CODECS } from "../parts/settings.js";
+import { table } from "../parts/table.js";
+import { button, card, empty, facts, faint, heading } from "../parts/widgets.js";
+
+/** @import {Child} from "../core/dom.js" */
+/** @import {Context, Entry, MapSummary, Settings, View} from "../core/types.js" */
+/** @typedef {{keys: string[], truncated: boolean}} Keys */
+
+const KEYS_SHOWN = 100;
+
+/** @param {number} size */
+const entries = (size) => `${count(size)} ${size === 1 ? "entry" : "entries"}`;
+
+/** @type {(context: Context) => View} */
+export function mapView(context) {
+  const map = context.name;
+  /** @type {Resource<{map: MapSummary}>} */
+  const summary = new Resource(() => {
+    context.redraw();
+    drawEntry();
+  });
+  /** @type {Resource<{settings: Settings}>} */
+  const settings = new Resource(context.redraw);
+  /** @type {Resource<Keys>} */
+  const keys = new Resource(context.redraw);
+  /** @type {Resource<{entry: Entry, content: () => Child}>} */
+  const found = new Resource(drawEntry);
+  const panel = drawer("key");
+
+  /** Text can be written only with some codecs. */
+  const writable = () =>
+    context.may("manager") &&
+    [summary.data?.map.keyCodec, summary.data?.map.valueCodec].every((codec) => TEXT_CODECS.includes(codec ?? ""));
+
+  function drawEntry() {
+    panel.show(parameter("key") === undefined ? undefined : `Entry of ${map}`, () =>
+      fetched(found, context.changed, ({ entry, content }) => [
+        facts([
+          ["Key", h("span.mono", null, entry.key)],
+          ["Version", entry.version],
+        ]),
+        content(),
+        writable() &&
+          h(
+            "div.row",
+            null,
+            button("Remove", () => remove(context, entry.key, panel.close), { kind: "danger" }),
+          ),
+      ]),
+    );
+  }
+
+  return {
+    poll: () => summary.load(() => monitor("map", { map })),
+    dispose: panel.dispose,
+    read(again) {
+      const key = parameter("key");
+      settings.follow(map, again, () => get("map/settings", { map }));
+      keys.follow(map, again, () => get("map/keys", { map, limit: KEYS_SHOWN }));
+      found.follow(key, again, async () => {
+        const entry = await post("map/entry", { map, key });
+        return { entry, content: contentViewer("Value", entry.value, drawEntry) };
+      });
+      drawEntry();
+    },
+    render: () =>
+      polled(summary, ({ map: { size, bytes: used } }) => [
+        heading(
+          map,
+          [`${entries(size)} · ${bytes(used)} · `, h("a", { href: link("events", "", { q: map }) }, "events")],
+          writable() && button("Put", () => put(context), { icon: "plus" }),
+          deleteButton(context, "map", size > 0 ? entries(size) : ""),
+        ),
+        h(
+          "div.columns",
+          null,
+          card(
+            "Entries",
+            button("Reload", context.changed, { kind: "quiet", icon: "reload" }),
+            lookupForm(),
+            fetched(keys, context.changed, keyList),
+          ),
+          settingsCard(context, "map", settings, context.changed),
+        ),
+      ]),
+  };
+}
+
+function lookupForm() {
+  /** @param {SubmitEvent & {target: HTMLFormElement}} event */
+  function lookUp(event) {
+    event.preventDefault();
+    go(linkHere({ key: String(new FormData(event.target).get("key")) }));
+  }
+  return h(
+    "form.row.padded",
+    { onsubmit: lookUp },
+    h("input.grow", {
+      name: "key",
+      type: "search",
+      "aria-label": "Key",
+      placeholder: "Exact key",
+      autocomplete: "off",
+      spellcheck: "false",
+    }),
+    h("button.button", null, "Look up"),
+  );
+}
+
+/** @param {Keys} listed */
+function keyList({ keys, truncated }) {
+  if (keys.length === 0) return empty("No entries");
+  const cell = (/** @type {string} */ key) => h("a.clip", { href: linkHere({ key }) }, key || faint("empty"));
+  return [
+    table("Keys", [{ title: "Key", kind: "fill", cell }], keys, (key) => `key ${key}`),
+    truncated && h("footer", null, `Only ${keys.length} keys are listed. Look up the others by their exact key.`),
+  ];
+}
+
+/** @param {Context} context */
+function put(context) {
+  ask(context, {
+    title: `Put an entry into ${context.name}`,
+    text: "If the key exists, its value is replaced.",
+    fields: [
+      { name: "key", label: "Key", required: true },
+      { name: "value", label: "Value", multiline: true },
+    ],
+    confirm: "Put",
+    run: (entry) => post("map/put", { map: context.name, ...entry }).then(() => `Put an entry into ${context.name}.`),
+  });
+}
+
+/** @type {(context: Context, key: string, done: () => void) => void} */
+function remove(context, key, done) {
+  ask(context, {
+    title: `Remove this entry from ${context.name}?`,
+    text: ["This removes the key ", h("span.mono", null, key), " and its value. It cannot be undone."],
+    confirm: "Remove",
+    danger: true,
+    async run() {
+      await post("map/remove", { map: context.name, key });
+      done();
+      return `Removed an entry from ${context.name}.`;
+    },
+  });
+}

@@ -1,0 +1,70 @@
+import { listAll } from "../core/api.js";
+import { h } from "../core/dom.js";
+import { bytes, duration, NONE, plural } from "../core/format.js";
+import { Resource } from "../core/resource.js";
+import { link } from "../core/route.js";
+import { polled } from "../parts/loaded.js";
+import { CODECS, createButton } from "../parts/settings.js";
+import { pagedTable } from "../parts/table.js";
+import { amount, empty, faint, filterField, heading, textFilter } from "../parts/widgets.js";
+
+/** @import {Context, MapSummary, View} from "../core/types.js" */
+
+const NEW_MAP = [
+  { name: "value.codec", label: "Value codec", options: CODECS },
+  { name: "value.classes", label: "Value classes", hint: "Only for kryo: class names, separated by commas." },
+  { name: "ttl", label: "Time to live", hint: "The default for an entry, such as 12h. Leave it empty for none." },
+];
+
+/** @type {import("../parts/table.js").SortableColumn<MapSummary>[]} */
+const COLUMNS = [
+  {
+    title: "Map",
+    kind: "prose",
+    sort: { id: "name", by: (map) => map.name },
+    cell: ({ name }) => h("a", { href: link("maps", name) }, name),
+  },
+  { title: "Key codec", kind: "secondary", cell: (map) => map.keyCodec },
+  { title: "Value codec", kind: "secondary", cell: (map) => map.valueCodec },
+  {
+    title: "Time to live",
+    kind: "number secondary",
+    cell: (map) => (map.ttlMillis > 0 ? duration(map.ttlMillis) : faint(NONE)),
+  },
+  { title: "Entries", kind: "number", sort: { id: "size", by: (map) => map.size }, cell: (map) => amount(map.size) },
+  {
+    title: "Size",
+    kind: "number",
+    sort: { id: "bytes", by: (map) => map.bytes },
+    cell: (map) => amount(map.bytes, bytes),
+  },
+];
+
+/** @type {(context: Context) => View} */
+export function mapsView(context) {
+  /** @type {Resource<MapSummary[]>} */
+  const maps = new Resource(context.redraw);
+  return {
+    poll: () => maps.load(() => listAll("maps")),
+    render: ({ totals }) => [
+      heading("Maps", plural(totals.maps, "map"), createButton(context, "map", NEW_MAP)),
+      polled(maps, list),
+    ],
+  };
+}
+
+/** @param {MapSummary[]} all */
+function list(all) {
+  const matches = textFilter();
+  const rows = all.filter((map) => matches(map.name));
+  return h(
+    "section.card",
+    null,
+    h("div.toolbar", null, filterField("Filter by name")),
+    rows.length > 0
+      ? pagedTable("Maps", COLUMNS, rows, (map) => map.name)
+      : all.length > 0
+        ? empty("No map matches", "Change the filter to see more.")
+        : empty("No maps yet", "Declare one in a file etc/io.ngrid.map-<name>.cfg."),
+  );
+}

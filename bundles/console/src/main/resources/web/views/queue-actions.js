@@ -1,0 +1,79 @@
+import { post } from "../core/api.js";
+import { plural } from "../core/format.js";
+import { ask, confirmation, perform } from "../parts/dialogs.js";
+import { deleteButton, TEXT_CODECS } from "../parts/settings.js";
+import { button } from "../parts/widgets.js";
+
+/** @import {Context, Queue} from "../core/types.js" */
+
+/**
+ * @param {Context} context
+ * @param {Queue} queue
+ */
+export function queueActions(context, queue) {
+  if (!context.may("manager")) return [];
+  const size = queue.ready + queue.delayed + queue.inFlight;
+  const contents = size + queue.dead > 0 ? `${plural(size, "element")} and ${plural(queue.dead, "dead letter")}` : "";
+  return [
+    TEXT_CODECS.includes(queue.codec) && !queue.source && button("Offer", () => offer(context), { icon: "plus" }),
+    queue.paused
+      ? button("Resume", () => resume(context), { icon: "play", kind: "primary" })
+      : button("Pause", () => pause(context), { icon: "pause" }),
+    button("Purge", () => purge(context, size), { kind: "danger" }),
+    !queue.source && deleteButton(context, "queue", contents),
+  ];
+}
+
+/** @param {Context} context */
+function offer(context) {
+  ask(context, {
+    title: `Offer an element to ${context.name}`,
+    text: "Consumers receive it like any other element.",
+    fields: [{ name: "text", label: "Content", multiline: true, required: true }],
+    confirm: "Offer",
+    run: ({ text }) =>
+      post("queue/offer", { queue: context.name, text }).then(() => `Offered an element to ${context.name}.`),
+  });
+}
+
+/** @param {Context} context */
+function pause(context) {
+  ask(context, {
+    title: `Pause ${context.name}?`,
+    text: "Consumers on all nodes receive nothing until the queue is resumed, even after a restart. Offers and acknowledgements continue.",
+    confirm: "Pause",
+    run: () => post("queue/pause", { queue: context.name }).then(() => `Paused ${context.name}.`),
+  });
+}
+
+/** @param {Context} context */
+function resume(context) {
+  const queue = context.name;
+  return perform(context, `Resume ${queue}`, () => post("queue/resume", { queue }).then(() => `Resumed ${queue}.`));
+}
+
+/** @type {(context: Context, size: number) => void} */
+function purge(context, size) {
+  ask(context, {
+    title: `Purge ${context.name}?`,
+    text: `This deletes all ready, delayed and in-flight elements, currently ${plural(size, "element")}. It cannot be undone.`,
+    fields: [confirmation(context.name)],
+    confirm: "Purge",
+    danger: true,
+    run: () => post("queue/purge", { queue: context.name }).then(() => `Purged ${context.name}.`),
+  });
+}
+
+/** @type {(context: Context, dead: number) => void} */
+export function redrive(context, dead) {
+  ask(context, {
+    title: `Retry all dead letters of ${context.name}?`,
+    text: `This returns ${plural(dead, "dead letter")} to the queue. If the cause is not fixed, they will fail again.`,
+    fields: [{ name: "max", label: "At most", value: String(dead), required: true }],
+    confirm: "Retry",
+    run: ({ max }) =>
+      post("queue/redrive", { queue: context.name, max }).then(
+        ({ count }) => `Requeued ${plural(count, "dead letter")}.`,
+      ),
+  });
+}

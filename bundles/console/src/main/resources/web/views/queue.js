@@ -1,0 +1,99 @@
+import { get, monitor } from "../core/api.js";
+import { h } from "../core/dom.js";
+import { count, duration, micros, NONE, plural } from "../core/format.js";
+import { Resource } from "../core/resource.js";
+import { link } from "../core/route.js";
+import { charts } from "../parts/charts.js";
+import { findingCard } from "../parts/findings.js";
+import { polled } from "../parts/loaded.js";
+import { queueBadges } from "../parts/queue-columns.js";
+import { settingsCard } from "../parts/settings.js";
+import { table } from "../parts/table.js";
+import { card, empty, faint, heading, notice } from "../parts/widgets.js";
+import { elementBrowser } from "./elements.js";
+import { queueActions } from "./queue-actions.js";
+
+/** @import {Consumer, Context, Queue, QueueDetail, Settings, View} from "../core/types.js" */
+/** @import {Column} from "../parts/table.js" */
+
+/** @type {Column<Consumer>[]} */
+const CONSUMER_COLUMNS = [
+  { title: "Node", cell: (consumer) => consumer.node },
+  { title: "Bundle", kind: "prose", cell: (consumer) => consumer.bundle || faint("Plain Java") },
+  {
+    title: "Handling p99",
+    kind: "number",
+    cell: ({ handling }) => (handling.samples > 0 ? micros(handling.p99Micros) : faint(NONE)),
+  },
+  { title: "Handled/min", kind: "number secondary", cell: ({ handling }) => count(handling.samples) },
+  {
+    title: "Last active",
+    hint: "When it last took an element or asked for one",
+    kind: "number secondary",
+    cell: ({ idleMillis }) => (idleMillis < 2_000 ? "now" : `${duration(idleMillis)} ago`),
+  },
+];
+
+/** @type {(context: Context) => View} */
+export function queueView(context) {
+  const { name } = context;
+  /** @type {Resource<QueueDetail>} */
+  const detail = new Resource(context.redraw);
+  /** @type {Resource<{settings: Settings}>} */
+  const settings = new Resource(context.redraw);
+  const plots = charts();
+  const browser = elementBrowser(context);
+
+  return {
+    poll: () => detail.load(() => monitor("queue", { queue: name })),
+    read(again) {
+      settings.follow(name, again, () => get("queue/settings", { queue: name }));
+      browser.read(again);
+    },
+    dispose() {
+      plots.dispose();
+      browser.dispose();
+    },
+    render: () =>
+      polled(detail, ({ queue, consumers, history, findings }) => [
+        heading([name, queueBadges(queue)], summary(queue), queueActions(context, queue)),
+        queue.source &&
+          notice(
+            "info",
+            h(
+              "p",
+              null,
+              "This queue holds the ",
+              h("a", { href: link("queues", queue.source, { state: "DEAD" }) }, `dead letters of ${queue.source}`),
+              ".",
+            ),
+          ),
+        findingCard(findings),
+        plots.show(history),
+        browser.render(queue),
+        h(
+          "div.columns",
+          { key: "details" },
+          card(
+            "Consumers",
+            null,
+            consumers.length > 0
+              ? table("Consumers", CONSUMER_COLUMNS, consumers, (consumer) => `${consumer.node} ${consumer.bundle}`)
+              : empty("No consumer", "No bundle on a reachable node takes elements from this queue."),
+          ),
+          settingsCard(context, "queue", settings, context.changed),
+        ),
+      ]),
+  };
+}
+
+/** @param {Queue} queue */
+function summary(queue) {
+  const size = queue.ready + queue.delayed + queue.inFlight;
+  return [
+    queue.capacity > 0 ? `${count(size)} of at most ${plural(queue.capacity, "element")}` : plural(size, "element"),
+    queue.oldestMillis > 0 && ` · oldest ${duration(queue.oldestMillis)}`,
+    ` · ${plural(queue.consumers, "consumer")} · codec ${queue.codec} · `,
+    h("a", { href: link("events", "", { q: queue.name }) }, "events"),
+  ];
+}

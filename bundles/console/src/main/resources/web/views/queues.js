@@ -1,0 +1,58 @@
+import { listAll } from "../core/api.js";
+import { h } from "../core/dom.js";
+import { plural } from "../core/format.js";
+import { Resource } from "../core/resource.js";
+import { polled } from "../parts/loaded.js";
+import { QUEUE_COLUMNS, unconsumed } from "../parts/queue-columns.js";
+import { CODECS, createButton } from "../parts/settings.js";
+import { pagedTable } from "../parts/table.js";
+import { choices, empty, filterField, heading, textFilter } from "../parts/widgets.js";
+
+/** @import {Context, Queue, View} from "../core/types.js" */
+
+const NEW_QUEUE = [
+  { name: "codec", label: "Codec", options: CODECS },
+  { name: "classes", label: "Classes", hint: "Only for kryo: class names, separated by commas." },
+  { name: "capacity", label: "Capacity", hint: "The maximum number of elements. Leave it empty for no limit." },
+];
+
+/** @type {(context: Context) => View} */
+export function queuesView(context) {
+  /** @type {Resource<Queue[]>} */
+  const queues = new Resource(context.redraw);
+  return {
+    poll: () => queues.load(() => listAll("queues")),
+    render: ({ totals }) => [
+      heading(
+        "Queues",
+        `${plural(totals.queues, "queue")} with ${plural(totals.ready, "ready element")}`,
+        createButton(context, "queue", NEW_QUEUE),
+      ),
+      polled(queues, list),
+    ],
+  };
+}
+
+/** @param {Queue[]} all */
+function list(all) {
+  const matches = textFilter();
+  const { rows, control } = choices(
+    all.filter((queue) => matches(queue.name)),
+    [
+      { label: "All", test: () => true },
+      { id: "unconsumed", label: "No consumer", test: unconsumed },
+      { id: "dead", label: "Dead letters", test: (queue) => queue.dead > 0 },
+      { id: "paused", label: "Paused", test: (queue) => queue.paused },
+    ],
+  );
+  return h(
+    "section.card",
+    null,
+    h("div.toolbar", null, filterField("Filter by name"), control),
+    rows.length > 0
+      ? pagedTable("Queues", QUEUE_COLUMNS, rows, (queue) => queue.name)
+      : all.length > 0
+        ? empty("No queue matches", "Change the filter to see more.")
+        : empty("No queues yet", "Declare one in a file etc/io.ngrid.queue-<name>.cfg."),
+  );
+}
