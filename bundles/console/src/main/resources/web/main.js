@@ -1,6 +1,7 @@
 // Holds the session, selects the view for the address, and refreshes it.
-import { asApiError, monitor, post, sessions } from "./core/api.js";
+import { asApiError, endSession, monitor, sessions } from "./core/api.js";
 import { render, visible } from "./core/dom.js";
+import { sentence } from "./core/format.js";
 import { Resource } from "./core/resource.js";
 import { link, page } from "./core/route.js";
 import { theme } from "./core/theme.js";
@@ -133,7 +134,7 @@ function showLogin(remark) {
 }
 
 function logOut() {
-  post("logout").then(
+  endSession().then(
     () => showLogin(""),
     (error) => session && showFailure("Log out", asApiError(error)),
   );
@@ -154,4 +155,6 @@ addEventListener("keydown", focusFilter);
 document.addEventListener("visibilitychange", refresh);
 theme.addEventListener("change", redraw);
 sessions.addEventListener("expired", () => session && showLogin("Your session has ended. Log in to continue."));
-monitor("session").then(enter, () => showLogin(""));
+monitor("session").then(enter, (error) =>
+  showLogin(asApiError(error).code === "unauthenticated" ? "" : sentence(error.message)),
+);

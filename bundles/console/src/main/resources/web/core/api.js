@@ -33,16 +33,17 @@ export function asApiError(error) {
 /**
  * @param {string} path
  * @param {number} timeoutMillis
- * @param {Query} [body]
+ * @param {Query | URLSearchParams} [body]
  * @returns {Promise<any>}
  */
 async function request(path, timeoutMillis, body) {
+  const json = body !== undefined && !(body instanceof URLSearchParams);
   let response, result;
   try {
     response = await fetch(`api/${path}`, {
       method: body ? "POST" : "GET",
-      headers: { "X-NGrid-Console": "1", ...(body && { "Content-Type": "application/json" }) },
-      body: body && JSON.stringify(body),
+      headers: { "X-NGrid-Console": "1", ...(json && { "Content-Type": "application/json" }) },
+      body: json ? JSON.stringify(body) : body,
       signal: AbortSignal.timeout(timeoutMillis),
     });
     result = await response.json();
@@ -67,6 +68,16 @@ export const get = (route, query) => request(withQuery(route, query), CLUSTER_TI
 
 /** @type {(route: string, body?: Query) => Promise<any>} */
 export const post = (route, body = {}) => request(route, CLUSTER_TIMEOUT_MILLIS, body);
+
+/**
+ * Sends a form, which the server can read even while no node is running.
+ * @type {(user: string, password: string) => Promise<import("./types.js").Session>}
+ */
+export const logIn = (user, password) =>
+  request("login", CLUSTER_TIMEOUT_MILLIS, new URLSearchParams({ user, password }));
+
+/** @type {() => Promise<unknown>} */
+export const endSession = () => request("logout", MONITORING_TIMEOUT_MILLIS, new URLSearchParams());
 
 /**
  * Lists all queues or maps, so that filtering and sorting need no request and work while the node is gone.

@@ -1,4 +1,4 @@
-import { asApiError, post } from "../core/api.js";
+import { asApiError, logIn } from "../core/api.js";
 import { h } from "../core/dom.js";
 import { sentence } from "../core/format.js";
 import { notice } from "../parts/widgets.js";
@@ -22,7 +22,7 @@ export function loginView(remark, redraw, done) {
     [pending, error, remark] = [true, "", ""];
     redraw();
     try {
-      done(await post("login", { user: String(form.get("user")), password: String(form.get("password")) }));
+      done(await logIn(String(form.get("user")), String(form.get("password"))));
     } catch (failure) {
       [pending, error] = [false, sentence(asApiError(failure).message)];
       redraw();
