@@ -1,30 +1,41 @@
 package io.ngrid.console.api;
 
-import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.result;
 import static io.ngrid.console.auth.Role.ADMIN;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.console.http.Failure;
 import io.ngrid.spi.view.Transferred;
 import java.util.List;
+import java.util.function.Function;
 
 /** The cluster operations that neither name a file on the node nor weaken durability. */
 final class ClusterRoutes {
     private static final List<String> NODE = List.of("node");
 
     static final List<Route> ALL = List.of(
-            change("cluster/transfer-leadership", ADMIN, NODE, ClusterRoutes::transfer),
-            change("cluster/promote", ADMIN, NODE, call -> result(call.cluster().promote(call.text("node")))),
-            change("cluster/remove", ADMIN, NODE, call -> result(call.cluster().remove(call.text("node")))),
+            change("cluster/transfer-leadership", NODE, ClusterRoutes::transfer),
+            change("cluster/promote", NODE, call -> result(call.cluster().promote(call.text("node")))),
+            change("cluster/remove", NODE, call -> result(call.cluster().remove(call.text("node")))),
             change(
                     "cluster/upgrade",
-                    ADMIN,
                     List.of("withoutAbsent"),
                     call -> result(call.cluster().upgrade(call.parameters().flag("withoutAbsent")))));
 
     private record Transfer(String result, NodeId leader) {}
 
     private ClusterRoutes() {}
+
+    /** The node uses one exception type for a refusal and for an operation whose end it did not observe. */
+    private static Route change(String path, List<String> parameters, Function<Call, Object> handler) {
+        return Route.change(path, ADMIN, parameters, call -> {
+            try {
+                return handler.apply(call);
+            } catch (IllegalStateException e) {
+                throw Failure.FAILED.outcomeUnknown(e.getMessage());
+            }
+        });
+    }
 
     private static Object transfer(Call call) {
         Transferred transferred =

@@ -14,6 +14,7 @@ public enum Failure {
     NOT_FOUND(404),
     METHOD_NOT_ALLOWED(405),
     REJECTED(409),
+    FAILED(409),
     TOO_LARGE(413),
     UNSUPPORTED_TYPE(415),
     UNKNOWN_HOST(421),

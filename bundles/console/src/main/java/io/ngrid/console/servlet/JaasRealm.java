@@ -2,11 +2,13 @@ package io.ngrid.console.servlet;
 
 import io.ngrid.api.Printable;
 import io.ngrid.console.auth.Realm;
+import io.ngrid.console.http.Failure;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.callback.UnsupportedCallbackException;
@@ -30,7 +32,7 @@ final class JaasRealm implements Realm {
         ClassLoader original = thread.getContextClassLoader();
         thread.setContextClassLoader(RolePrincipal.class.getClassLoader());
         try {
-            new LoginContext("karaf", subject, callbacks -> answer(callbacks, user, password)).login();
+            context(subject, callbacks -> answer(callbacks, user, password)).login();
             return Optional.of(subject.getPrincipals(RolePrincipal.class).stream()
                     .map(RolePrincipal::getName)
                     .collect(Collectors.toSet()));
@@ -39,6 +41,15 @@ final class JaasRealm implements Realm {
             return Optional.empty();
         } finally {
             thread.setContextClassLoader(original);
+        }
+    }
+
+    /** A realm that is missing, as during a start, must neither count as a wrong password nor end sessions. */
+    private static LoginContext context(Subject subject, CallbackHandler handler) {
+        try {
+            return new LoginContext("karaf", subject, handler);
+        } catch (LoginException | SecurityException e) {
+            throw Failure.UNAVAILABLE.exception("the JAAS realm karaf is not available: " + e.getMessage());
         }
     }
 

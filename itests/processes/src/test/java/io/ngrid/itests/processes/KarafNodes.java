@@ -34,11 +34,16 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) throws IOException {
+        close(context.getExecutionException().isPresent());
+    }
+
+    /** Kills all instances. After a failure, prints their logs and keeps their files. */
+    void close(boolean failed) throws IOException {
         instances.forEach(KarafInstance::kill);
         for (KarafInstance instance : instances) {
             daemon(instance).ifPresent(KarafNodes::kill);
         }
-        if (context.getExecutionException().isPresent()) {
+        if (failed) {
             for (KarafInstance instance : instances) {
                 Cleanup.printTail(instance.base().resolve("data/log/karaf.log"));
             }

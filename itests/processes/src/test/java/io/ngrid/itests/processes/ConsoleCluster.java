@@ -1,0 +1,127 @@
+package io.ngrid.itests.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ngrid.demo.KarafInstance;
+import io.ngrid.testkit.Ports;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Three instances of the distribution, shared by the tests of a class and its nested classes. Each test starts with a
+ * healthy cluster. The users viewer, manager, admin and nobody have their name as password and as their only role.
+ */
+final class ConsoleCluster implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    private final KarafNodes karafs = new KarafNodes();
+    private List<KarafInstance> nodes = List.of();
+    private boolean failed;
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        if (nodes.isEmpty()) {
+            karafs.beforeEach(context);
+            layOut();
+        }
+        for (KarafInstance node : nodes) {
+            if (!node.isAlive()) {
+                node.start();
+            }
+        }
+        nodes.forEach(this::awaitHealthy);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        failed |= context.getExecutionException()
+                .filter(e -> !(e instanceof TestAbortedException))
+                .isPresent();
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException {
+        if (!nodes.isEmpty() && context.getRequiredTestClass().getEnclosingClass() == null) {
+            nodes = List.of();
+            karafs.close(failed);
+        }
+    }
+
+    private void layOut() throws IOException {
+        nodes = karafs.assembly("greetings").instances();
+        for (KarafInstance node : nodes) {
+            node.enableHttp(Ports.free(1)[0]);
+            // A test must know the leader, so leadership must not move by itself.
+            node.edit("io.ngrid.node.cfg", Map.of("handback", "manual"));
+            for (String user : List.of("viewer", "manager", "admin", "nobody")) {
+                node.edit("users.properties", Map.of(user, user + "," + user));
+            }
+        }
+    }
+
+    /** Waits until a node's console answers, and shows a leader and a report from every node. */
+    void awaitHealthy(KarafInstance node) {
+        await("the console of " + node.nodeId() + " shows a healthy cluster")
+                .atMost(Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsInstanceOf(CompletionException.class)
+                .untilAsserted(() -> {
+                    JsonNode view = client(node, "viewer").get("nodes");
+                    assertThat(view.at("/cluster/writesAllowed").asBoolean())
+                            .as("%s", view)
+                            .isTrue();
+                    assertThat(view.get("nodes").findValuesAsText("state"))
+                            .containsExactlyInAnyOrder("LEADER", "FOLLOWER", "FOLLOWER");
+                });
+    }
+
+    List<KarafInstance> nodes() {
+        return nodes;
+    }
+
+    KarafInstance leader() {
+        KarafInstance asked =
+                nodes.stream().filter(KarafInstance::isAlive).findFirst().orElseThrow();
+        return await("a leader that is running")
+                .until(
+                        () -> {
+                            String id = client(asked, "viewer")
+                                    .get("nodes")
+                                    .at("/cluster/leader")
+                                    .asText();
+                            return nodes.stream()
+                                    .filter(node ->
+                                            node.isAlive() && node.nodeId().equals(id))
+                                    .findFirst();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    KarafInstance follower() {
+        KarafInstance leader = leader();
+        return nodes.stream()
+                .filter(node -> node.isAlive() && !node.equals(leader))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The address of a node's console, ending in a slash. */
+    String url(KarafInstance node) {
+        return "http://127.0.0.1:" + node.httpPort() + "/ngrid/";
+    }
+
+    ConsoleClient client(KarafInstance node, String user) {
+        return new ConsoleClient(url(node), user);
+    }
+}
