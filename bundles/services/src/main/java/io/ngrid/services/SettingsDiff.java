@@ -39,7 +39,9 @@ final class SettingsDiff {
         if (!requested.equals(actual)) {
             keys.add(describe(key, requested) + " (cluster: " + (isUnset(actual) ? "not set" : Printable.value(actual))
                     + ")");
-            options.append(option(key, requested));
+            options.append(option(
+                    key,
+                    key.equals("capacity") && requested.equals(String.valueOf(Long.MAX_VALUE)) ? "none" : requested));
         }
         return this;
     }

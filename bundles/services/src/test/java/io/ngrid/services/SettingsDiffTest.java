@@ -73,7 +73,7 @@ class SettingsDiffTest {
                         + " capacity.bytes = 512MB (cluster: 1000), element.ttl = 36h (cluster: 90s),"
                         + " max.deliveries = 5 (cluster: 0), dead.letters = failed (cluster: orders.dlq, which cannot be changed),"
                         + " order = strict (cluster: normal); to change the cluster: ngrid:queue-set"
-                        + " --capacity 9223372036854775807 --full-policy drop-oldest --capacity-bytes 512MB"
+                        + " --capacity none --full-policy drop-oldest --capacity-bytes 512MB"
                         + " --element-ttl 36h --max-deliveries 5 --order strict orders");
     }
 

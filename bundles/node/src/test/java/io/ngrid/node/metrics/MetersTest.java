@@ -62,8 +62,10 @@ class MetersTest {
     @Test
     void reportIsBounded() {
         Consumers consumers = new Consumers();
-        IntStream.rangeClosed(0, Consumers.MAX_REPORTED)
-                .forEach(i -> consumers.of("q" + i, "", () -> 0).get());
+        assertThat(IntStream.rangeClosed(0, Consumers.MAX_REPORTED)
+                        .mapToObj(i -> consumers.of("q" + i, "", () -> 0).get())
+                        .toList())
+                .hasSize(Consumers.MAX_REPORTED + 1);
         assertThat(consumers.report("n", 0)).hasSize(Consumers.MAX_REPORTED);
     }
 
