@@ -76,4 +76,9 @@ record ClusterService(NodeView view, Audit audit) implements ClusterOperations {
     public String audited(String action, String target, Supplier<String> change) {
         return audit.run(action, target, change);
     }
+
+    @Override
+    public String raiseTokens(long floor) {
+        return audit.run("lock-floor", CLUSTER, () -> "the next token is " + (view.raiseTokens(floor) + 1));
+    }
 }

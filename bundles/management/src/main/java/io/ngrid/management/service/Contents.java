@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between an operator's text and encoded elements, keys and values. */
 final class Contents {
     private static final String HEX = "0x";
+    private static final String JSON = "json";
 
     private Contents() {}
 
@@ -23,8 +24,11 @@ final class Contents {
      */
     static byte[] encode(String owner, String codec, String text) {
         if (!isText(codec)) {
-            throw new ConfigurationException(
-                    owner + " has codec " + codec + "; text can be written with the codecs string and bytes only");
+            throw new ConfigurationException(owner + " has codec " + codec
+                    + "; text can be written with the codecs string, bytes and json only");
+        }
+        if (codec.equals(JSON)) {
+            JacksonJson.validate(text);
         }
         return Codecs.string().encode(text);
     }
@@ -62,7 +66,8 @@ final class Contents {
     static Content show(String codec, byte[] body, Supplier<Optional<String>> fields, int maxLength) {
         Optional<String> text = decode(codec, body);
         if (text.isPresent()) {
-            return truncated(Content.Format.TEXT, text.get(), body.length, maxLength);
+            return truncated(
+                    codec.equals(JSON) ? Content.Format.JSON : Content.Format.TEXT, text.get(), body.length, maxLength);
         }
         Optional<String> json = isText(codec) ? Optional.empty() : fields.get();
         if (json.isPresent()) {
@@ -99,6 +104,6 @@ final class Contents {
     }
 
     private static boolean isText(String codec) {
-        return codec.equals("string") || codec.equals("bytes");
+        return codec.equals("string") || codec.equals("bytes") || codec.equals(JSON);
     }
 }

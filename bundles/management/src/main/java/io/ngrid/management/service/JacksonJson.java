@@ -1,6 +1,7 @@
 package io.ngrid.management.service;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -16,6 +17,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -53,18 +55,7 @@ final class JacksonJson implements Json {
 
     @Override
     public Map<String, String> readFields(byte[] json) {
-        JsonNode root;
-        try {
-            root = Holder.MAPPER.readTree(json);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "invalid JSON: "
-                            + Printable.value(
-                                    e instanceof JsonProcessingException parse
-                                            ? parse.getOriginalMessage()
-                                            : e.getMessage()),
-                    e);
-        }
+        JsonNode root = parse(json);
         if (!root.isObject()) {
             throw new IllegalArgumentException("expected a JSON object");
         }
@@ -79,5 +70,25 @@ final class JacksonJson implements Json {
             }
         }
         return fields;
+    }
+
+    /** Throws {@link IllegalArgumentException} unless the text is one JSON value other than null. */
+    static void validate(String text) {
+        JsonNode value = parse(text.getBytes(StandardCharsets.UTF_8));
+        if (value.isMissingNode() || value.isNull()) {
+            throw new IllegalArgumentException("expected a JSON value other than null");
+        }
+    }
+
+    private static JsonNode parse(byte[] json) {
+        try {
+            return Holder.MAPPER.readTree(json);
+        } catch (IOException e) {
+            // Jackson's message can quote the input, which must not reach the audit trail.
+            JsonLocation at = e instanceof JsonProcessingException parse ? parse.getLocation() : null;
+            throw new IllegalArgumentException(
+                    "invalid JSON" + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
+                    e);
+        }
     }
 }

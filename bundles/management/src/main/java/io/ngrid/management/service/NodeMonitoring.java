@@ -11,6 +11,7 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
@@ -147,5 +148,10 @@ final class NodeMonitoring implements Monitoring {
             throw new IllegalArgumentException("the maximum number of events must be at least 1, but is " + max);
         }
         return view.events().stream().limit(max).toList();
+    }
+
+    @Override
+    public List<LockView> locks() {
+        return view.locks();
     }
 }

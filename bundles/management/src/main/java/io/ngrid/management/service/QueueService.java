@@ -236,7 +236,9 @@ final class QueueService implements QueueOperations {
                 element.remaining().map(Duration::toMillis).orElse(-1L),
                 element.node().orElse(""),
                 element.reason().orElse(""),
-                Contents.show(queue.codec(), body, () -> view.describeElement(queue.name(), body), maxLength));
+                Contents.show(queue.codec(), body, () -> view.describeElement(queue.name(), body), maxLength),
+                element.orderingKey().orElse(""),
+                element.headers());
     }
 
     private static String target(String queue, long sequence) {

@@ -49,6 +49,10 @@ final class SettingsText {
                 String.valueOf(Objects.requireNonNullElse(
                         deliveries.maxDeliveries(), DeliverySettings.DEFAULT_MAX_DELIVERIES)));
         text.put("dead.letters", Objects.requireNonNullElse(deliveries.deadLetters(), ""));
+        text.put(
+                "dedup.window",
+                Units.exact(
+                        Objects.requireNonNullElse(deliveries.dedupWindow(), DeliverySettings.DEFAULT_DEDUP_WINDOW)));
         text.put("order", Objects.equals(deliveries.strict(), true) ? "strict" : "normal");
         return text;
     }
@@ -84,7 +88,8 @@ final class SettingsText {
                                 null,
                                 text.read(
                                         "order", Value.oneOf("normal", "strict").map("strict"::equals)),
-                                "".equals(changes.get("dead.letters")) ? null : text.read("dead.letters", NAME))
+                                "".equals(changes.get("dead.letters")) ? null : text.read("dead.letters", NAME),
+                                text.dedupWindow(deliveries))
                         .orElse(deliveries)
                         .withElementTtl(text.limit("element.ttl", TTL, deliveries.elementTtl()))
                         .withCapacityBytes(text.limit(
@@ -122,6 +127,12 @@ final class SettingsText {
             throw new ConfigurationException(
                     key + " " + Printable.value(text) + " is not allowed; allowed: " + type.allowed(), e);
         }
+    }
+
+    /** A form submits the default too. It stays unset then, so that the other settings can be changed below feature level 8. */
+    private @Nullable Duration dedupWindow(DeliverySettings current) {
+        Duration window = read("dedup.window", TTL);
+        return current.dedupWindow() == null && DeliverySettings.DEFAULT_DEDUP_WINDOW.equals(window) ? null : window;
     }
 
     private <T> @Nullable T limit(String key, Value<T> type, @Nullable T current) {

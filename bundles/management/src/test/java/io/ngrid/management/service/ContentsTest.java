@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.spi.admin.Content;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,18 @@ class ContentsTest {
                 .isEqualTo(Content.Format.JSON);
         assertThat(Contents.show("kryo", new byte[] {65}, Optional::empty, 10).text())
                 .isEqualTo("0x41");
+    }
+
+    @Test
+    void readsAndValidatesJson() {
+        byte[] body = Contents.encode("queue q", "json", "{\"id\": 1}");
+        assertThat(Contents.show("json", body, Optional::empty, 100))
+                .isEqualTo(new Content(Content.Format.JSON, "{\"id\": 1}", 9, false, ""));
+        for (String text : List.of("", "null", "secret", "{} {}")) {
+            assertThatThrownBy(() -> Contents.encode("queue q", "json", text))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageNotContaining("secret");
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,9 @@ class SettingsTextTest {
             "dead.letters",
             "failed",
             "order",
-            "strict");
+            "strict",
+            "dedup.window",
+            "1h");
 
     @Test
     void readsWhatItWrites() {
@@ -55,7 +58,7 @@ class SettingsTextTest {
                         limited.classes(),
                         Long.MAX_VALUE,
                         FullPolicy.DROP_OLDEST,
-                        new DeliverySettings(3, null, null, true, "failed")));
+                        new DeliverySettings(3, null, null, true, "failed", Duration.ofHours(1))));
     }
 
     @Test

@@ -5,9 +5,11 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeadLetterNames;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 
@@ -88,5 +90,17 @@ public final class CatalogClient {
     /** The name of a dead-letter queue below feature level 4, which does not depend on the names in use. */
     public static String legacyDeadLetterQueue(String queue) {
         return DeadLetterNames.nameFor(queue, name -> false);
+    }
+
+    /** See {@link io.ngrid.spi.view.NodeView#raiseTokens}. */
+    public long raiseTokens(long floor) {
+        if (floor < 0 || floor > LockAction.MAX_TOKEN_FLOOR) {
+            throw new IllegalArgumentException(
+                    "a token floor of " + floor + " is not allowed: 0 to " + LockAction.MAX_TOKEN_FLOOR);
+        }
+        Failures.requireLevel(client, client.level(), FeatureLevel.LOCKS, "locks");
+        return Failures.expect(
+                        Result.Count.class, ClusterCalls.write(client, new LockAction.RaiseTokens(floor), timeoutNanos))
+                .value();
     }
 }

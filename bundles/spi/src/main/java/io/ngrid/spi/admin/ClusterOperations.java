@@ -31,4 +31,7 @@ public interface ClusterOperations {
     String importLines(Path file, boolean append, Consumer<String> progress);
     /** Runs and audits a change that a channel makes itself, such as creating certificates. */
     String audited(String action, String target, Supplier<String> change);
+
+    /** Makes all later fencing tokens greater than a floor. */
+    String raiseTokens(long floor);
 }

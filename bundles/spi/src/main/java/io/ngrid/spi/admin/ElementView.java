@@ -1,6 +1,7 @@
 package io.ngrid.spi.admin;
 
 import io.ngrid.api.ElementState;
+import java.util.Map;
 
 /**
  * An element of a queue.
@@ -9,6 +10,7 @@ import io.ngrid.api.ElementState;
  * @param remainingMillis the remaining delay or lease; -1 if it has neither
  * @param node the node that holds it or last held it; may be empty
  * @param reason why it became a dead letter; otherwise empty
+ * @param orderingKey its ordering key, or empty
  */
 public record ElementView(
         long sequence,
@@ -18,4 +20,19 @@ public record ElementView(
         long remainingMillis,
         String node,
         String reason,
-        Content content) {}
+        Content content,
+        String orderingKey,
+        Map<String, String> headers) {
+    /** Creates the view of an element without an ordering key or headers. */
+    public ElementView(
+            long sequence,
+            ElementState state,
+            int attempts,
+            long ageMillis,
+            long remainingMillis,
+            String node,
+            String reason,
+            Content content) {
+        this(sequence, state, attempts, ageMillis, remainingMillis, node, reason, content, "", Map.of());
+    }
+}

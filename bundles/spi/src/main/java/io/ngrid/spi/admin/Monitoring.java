@@ -4,6 +4,7 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 
@@ -39,4 +40,7 @@ public interface Monitoring {
     List<LatencyHistogram> histograms();
     /** Up to {@code max} of the cluster's last 1,000 events, newest first. */
     List<ClusterEvent> events(int max);
+
+    /** The held locks by name, including those of singletons. */
+    List<LockView> locks();
 }

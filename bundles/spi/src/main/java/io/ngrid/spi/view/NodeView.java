@@ -251,4 +251,24 @@ public interface NodeView {
     default Optional<String> describeValue(String map, byte[] value) {
         return Optional.empty();
     }
+
+    /**
+     * The held locks, including those of singletons, in this node's replica. Does not wait for the cluster.
+     *
+     * @return the locks by name
+     */
+    default List<LockView> locks() {
+        return List.of();
+    }
+
+    /**
+     * Makes all later fencing tokens greater than a floor, as is necessary after restoring an old backup.
+     *
+     * @param floor 0 to 2^62
+     * @return the highest token so far, which is at least the floor
+     * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 8
+     */
+    default long raiseTokens(long floor) {
+        throw new UnsupportedOperationException("raiseTokens");
+    }
 }
