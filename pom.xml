@@ -182,6 +182,11 @@
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-example-shop</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
         <artifactId>ngrid-demo</artifactId>
         <version>${project.parent.version}</version>
       </dependency>

@@ -31,6 +31,7 @@
     <module>console</module>
     <module>examples/producer</module>
     <module>examples/consumer</module>
+    <module>examples/shop</module>
     <module>examples/demo</module>
   </modules>
 

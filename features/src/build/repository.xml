@@ -38,6 +38,7 @@
     <publish module="ngrid" artifact="ngrid"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>
     <publish module="examples/consumer" artifact="ngrid-example-consumer"/>
+    <publish module="examples/shop" artifact="ngrid-example-shop"/>
 
     <!-- The KAR has the feature file and every file that it names, already in this layout. -->
     <copy file="${project.build.directory}/ngrid-features-${project.version}.kar" tofile="${features}.kar"/>

@@ -62,10 +62,11 @@
     <bundle>mvn:io.ngrid/ngrid-management/${project.version}</bundle>
   </feature>
 
-  <feature name="ngrid-examples" version="${project.version}" description="A producer and a consumer bundle of an NGrid queue">
+  <feature name="ngrid-examples" version="${project.version}" description="The bundles of the demo: a producer, a consumer and a shop">
     <feature version="${project.version}">ngrid</feature>
     <bundle>mvn:io.ngrid/ngrid-example-producer/${project.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-example-consumer/${project.version}</bundle>
+    <bundle>mvn:io.ngrid/ngrid-example-shop/${project.version}</bundle>
   </feature>
 
   <!--

@@ -4,6 +4,10 @@
 #
 FROM eclipse-temurin:17-jre-noble
 
+# The health check of compose.yaml needs curl.
+RUN command -v curl \
+ || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
+
 # Group 0 may write the volume, so that the image also runs with an arbitrary user ID.
 RUN useradd --uid 10001 --gid 0 --no-create-home --home-dir /var/lib/ngrid --shell /usr/sbin/nologin ngrid \
  && install -d -o 10001 -g 0 -m 0770 /var/lib/ngrid
@@ -19,5 +23,5 @@ ENV PATH=/opt/ngrid/bin:$PATH
 USER 10001
 WORKDIR /var/lib/ngrid
 VOLUME /var/lib/ngrid
-EXPOSE 7400
+EXPOSE 7400 8181
 ENTRYPOINT ["/opt/ngrid/bin/ngrid-run"]

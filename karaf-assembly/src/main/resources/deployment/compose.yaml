@@ -7,6 +7,8 @@ name: ngrid
 
 x-environment: &environment
   NGRID_PEERS: node-1:7400, node-2:7400, node-3:7400
+  # For a Prometheus on this network. The console still accepts only loopback connections; see docs/deployment.md.
+  NGRID_HTTP_HOST: 0.0.0.0
   NGRID_QUEUE_ORDERS_NAME: orders
   NGRID_JAVA_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
 
@@ -28,9 +30,9 @@ x-node: &node
     certificates:
       condition: service_completed_successfully
   healthcheck:
-    test: [CMD, ngrid-check, state]
-    interval: 30s
-    timeout: 20s
+    test: [CMD, curl, --fail-with-body, --silent, --show-error, --noproxy, "*", "http://127.0.0.1:8181/ngrid-metrics/ready"]
+    interval: 10s
+    timeout: 5s
     start_period: 2m
 
 services:

@@ -12,6 +12,8 @@ spec:
   ports:
     - name: ngrid
       port: 7400
+    - name: http
+      port: 8181
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -41,6 +43,10 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: ngrid
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8181"
+        prometheus.io/path: /ngrid-metrics/metrics
     spec:
       # Workers finish their elements, and the leader hands over, within this time.
       terminationGracePeriodSeconds: 60
@@ -89,6 +95,9 @@ spec:
               value: /etc/ngrid/tls/tls.key
             - name: NGRID_TLS_TRUSTED
               value: /etc/ngrid/tls/ca.crt
+            # For the probes and Prometheus. The console still accepts only loopback connections, as from kubectl port-forward.
+            - name: NGRID_HTTP_HOST
+              value: 0.0.0.0
             - name: NGRID_QUEUE_ORDERS_NAME
               value: orders
             - name: NGRID_JAVA_OPTS
@@ -96,15 +105,32 @@ spec:
           ports:
             - name: ngrid
               containerPort: 7400
-          # Only the state: dead letters or the failure of another node must not make this pod unready.
-          # There is no liveness probe, because a restart does not help a node that waits for a quorum.
-          readinessProbe:
-            exec:
-              command: [ngrid-check, state]
-            initialDelaySeconds: 15
+            - name: http
+              containerPort: 8181
+          # Allows five minutes for Karaf to start. Replaying the log and waiting for a quorum do not count.
+          startupProbe:
+            httpGet:
+              path: /ngrid-metrics/live
+              port: http
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 60
+          # Passes without a quorum and on a degraded node, because a restart helps neither.
+          livenessProbe:
+            httpGet:
+              path: /ngrid-metrics/live
+              port: http
             periodSeconds: 20
-            timeoutSeconds: 15
-            failureThreshold: 2
+            timeoutSeconds: 10
+            failureThreshold: 6
+          # Several failures in a row, so that an election does not make all pods unready.
+          readinessProbe:
+            httpGet:
+              path: /ngrid-metrics/ready
+              port: http
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 3
           resources:
             requests:
               cpu: "1"

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -13,13 +12,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code ngrid-demo} program. It starts three Karaf processes on loopback, offers messages on one follower and
  * polls them on the other. Midway it kills the leader with SIGKILL and later restarts it. Finally, a separate process
  * compares the acknowledged messages with the received ones. All processes terminate with the demo, including on Ctrl-C
- * or failure.
+ * or failure. With {@code --keep}, the cluster then runs the {@link Showcase} until Ctrl-C.
  */
 public final class Demo {
     private static final String QUEUE = "demo";
@@ -28,16 +26,12 @@ public final class Demo {
     private static final long STALL_SECONDS = 60;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private record Options(
-            long messages,
-            List<LedgerFault> plants,
-            @Nullable Path keep) {}
-
     private final Options options;
     private final Path directory;
     private final Screen screen = new Screen();
     private final KarafCluster cluster;
     private final Random random = new Random();
+    private volatile boolean passed;
 
     private Demo(Path home, Options options, Path directory) {
         this.options = options;
@@ -48,24 +42,23 @@ public final class Demo {
     /**
      * Runs the demo.
      *
-     * @param args {@code --messages N}, {@code --plant lost|doubled|swapped} (repeatable), {@code --keep DIRECTORY}
+     * @param args see {@link Options#USAGE}
      * @throws Exception if the demo cannot run; its processes are stopped first
      */
     public static void main(String[] args) throws Exception {
         Path home = Path.of(System.getProperty("ngrid.home"));
         Options options;
         try {
-            options = options(args);
+            options = Options.parse(args);
         } catch (IllegalArgumentException e) {
             System.err.println("ngrid-demo: " + e.getMessage());
-            System.err.println("usage: ngrid-demo [--messages N] [--plant lost|doubled|swapped] [--keep DIRECTORY]");
+            System.err.println(Options.USAGE);
             System.exit(2);
             return;
         }
-        Path directory = options.keep() != null ? options.keep() : Files.createTempDirectory("ngrid-demo-");
+        Path directory = options.directory() != null ? options.directory() : Files.createTempDirectory("ngrid-demo-");
         Demo demo = new Demo(home, options, directory);
-        Thread hook = new Thread(demo.cluster::stop, "demo-end");
-        Runtime.getRuntime().addShutdownHook(hook);
+        Runtime.getRuntime().addShutdownHook(new Thread(demo::end, "demo-end"));
         int exit = 1;
         try {
             exit = demo.run();
@@ -75,57 +68,27 @@ public final class Demo {
             System.out.println("demo: FAIL " + e.getMessage());
         } finally {
             demo.cluster.stop();
-            if (options.keep() == null && exit == 0) {
-                delete(directory);
-            } else {
-                System.err.println("ngrid-demo: logs and ledgers are kept in " + directory);
-            }
         }
         System.exit(exit);
     }
 
-    private static Options options(String[] args) {
-        long messages = 5_000;
-        List<LedgerFault> plants = new ArrayList<>();
-        Path keep = null;
-        for (int i = 0; i < args.length; i += 2) {
-            if (i + 1 == args.length) {
-                throw new IllegalArgumentException(args[i] + " requires a value or is not a known option");
-            }
-            String value = args[i + 1];
-            switch (args[i]) {
-                case "--messages" -> messages = number(value);
-                case "--plant" -> plants.add(plant(value));
-                case "--keep" -> keep = Path.of(value).toAbsolutePath();
-                default -> throw new IllegalArgumentException("unknown option " + args[i]);
-            }
+    /** Runs at every exit, including Ctrl-C. */
+    private void end() {
+        cluster.stop();
+        if (!passed || options.directory() != null) {
+            System.err.println("ngrid-demo: logs and ledgers are kept in " + directory);
+            return;
         }
-        return new Options(messages, plants, keep);
-    }
-
-    private static long number(String value) {
         try {
-            long number = Long.parseLong(value);
-            if (number >= 100) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // rejected below, like a number that is too small
+            delete(directory);
+        } catch (IOException e) {
+            System.err.println("ngrid-demo: cannot delete " + directory + ": " + e);
         }
-        throw new IllegalArgumentException("--messages " + value + " is not allowed: a number from 100");
-    }
-
-    private static LedgerFault plant(String value) {
-        return Arrays.stream(LedgerFault.values())
-                .filter(plant -> plant.name().equals(value.toUpperCase(Locale.ROOT)))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("--plant " + value + " is not allowed: lost, doubled or swapped"));
     }
 
     private int run() throws IOException, InterruptedException {
         screen.line("three Karaf processes in " + directory);
-        cluster.layOut(NODES, QUEUE);
+        cluster.layOut(NODES, QUEUE, options.keep());
         cluster.start();
         awaitCluster();
         showCluster("the cluster");
@@ -162,8 +125,15 @@ public final class Demo {
         awaitCluster();
         awaitDrained(received);
         showCluster("at the end");
-        cluster.stop();
-        return compare(offered, received);
+        if (!options.keep()) {
+            cluster.stop();
+        }
+        int exit = compare(offered, received);
+        passed = exit == 0;
+        if (passed && options.keep()) {
+            Showcase.run(cluster, screen);
+        }
+        return exit;
     }
 
     private KarafInstance leader() {

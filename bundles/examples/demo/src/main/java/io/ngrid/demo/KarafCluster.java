@@ -39,14 +39,19 @@ public final class KarafCluster {
     }
 
     /**
-     * Creates the base directories and assigns free ports, without starting anything.
+     * Creates the base directories and assigns free ports, without starting anything. HTTP is off.
      *
      * @param count the number of nodes
      * @param queue the name of a string queue to declare on every node
      * @throws IOException if the files cannot be written
      */
     public void layOut(int count, String queue) throws IOException {
-        int[] ports = freePorts(count * 4);
+        layOut(count, queue, false);
+    }
+
+    /** As {@link #layOut(int, String)}, optionally with an HTTP port for each node. */
+    void layOut(int count, String queue, boolean http) throws IOException {
+        int[] ports = freePorts(count * 5);
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             peers.add("127.0.0.1:" + ports[4 * i]);
@@ -68,6 +73,9 @@ public final class KarafCluster {
                             String.join(", ", peers)));
             instance.edit("io.ngrid.queue-" + queue + ".cfg", Map.of("name", queue, "codec", "string"));
             instance.bootFeature("ngrid-examples");
+            if (http) {
+                instance.enableHttp(ports[4 * count + i]);
+            }
             instances.add(instance);
             probes.add(new NodeProbe(instance));
         }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a node's MBeans over JMX. The connection is reused until it fails. */
 public final class NodeProbe implements AutoCloseable {
+    static final String USER = "karaf";
+    static final String PASSWORD = "karaf";
+
     private final KarafInstance instance;
     private @Nullable JMXConnector connector;
 
@@ -74,7 +77,7 @@ public final class NodeProbe implements AutoCloseable {
         if (open == null) {
             open = JMXConnectorFactory.connect(
                     new JMXServiceURL(instance.jmxUrl()),
-                    Map.of(JMXConnector.CREDENTIALS, new String[] {"karaf", "karaf"}));
+                    Map.of(JMXConnector.CREDENTIALS, new String[] {USER, PASSWORD}));
             connector = open;
         }
         return open.getMBeanServerConnection();

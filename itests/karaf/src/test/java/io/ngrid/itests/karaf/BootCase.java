@@ -34,6 +34,8 @@ public class BootCase extends KarafTestSupport {
     public void featureIsInstalled() throws Exception {
         assertFeatureInstalled("ngrid");
         assertFeatureInstalled("ngrid-core");
+        assertFeatureInstalled("ngrid-metrics");
+        assertFeatureInstalled("ngrid-console");
     }
 
     @Test

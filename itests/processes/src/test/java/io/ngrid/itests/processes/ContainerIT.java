@@ -67,13 +67,24 @@ class ContainerIT {
             pod.awaitLog("tls=loaded", 1);
         }
         client.awaitShell("ngrid:status", "FORMING");
-        assertThat(client.script("ngrid-check", "state").exits(1)).contains("FAIL state FORMING");
+        assertThat(client.script("ngrid-check", "--ready").exits(1))
+                .contains("FAIL state FORMING")
+                .doesNotContain("deadletters");
+        await().atMost(LONG).ignoreExceptions().until(() -> client.probe("startupProbe") == 200);
+        assertThat(client.probe("livenessProbe")).isEqualTo(200);
+        assertThat(client.probe("readinessProbe")).isEqualTo(503);
+        assertThat(client.shell("system:property ngrid.console.remote")).contains("false");
         for (Pod pod : pods) {
             pod.resolve(pods);
         }
         client.awaitShell("ngrid:check", "OK   leader ngrid-2", "3 of 3 voters heard");
         client.awaitShell("ngrid:queue-list; ngrid:map-list", "orders", "eu.prices");
         assertThat(client.shell("ngrid:queue-offer orders kept")).contains("offered");
+        await().atMost(LONG).until(() -> client.probe("readinessProbe") == 200);
+        await().atMost(LONG)
+                .until(() -> Loopback.get(client.ports[3], "/ngrid-metrics/metrics")
+                        .body()
+                        .contains("ngrid_certificate_expiry_timestamp_seconds "));
         mountSecret(certificates.resolve("renewed"));
 
         // JMX starts independently of the node.
@@ -99,7 +110,8 @@ class ContainerIT {
                 .until(() -> (client.run.output() + withPassword.run.output())
                         .contains("received a leadership transfer by=ngrid-2"));
         assertThat(client.shell("ngrid:queue-offer orders missed")).contains("offered");
-        assertThat(leader.script("ngrid-check").exits(1)).contains("cannot log in to the shell of " + leader.volume);
+        assertThat(leader.script("ngrid-check", "state").exits(1))
+                .contains("cannot log in to the shell of " + leader.volume);
         assertThat(leader.script("ngrid-verify").exits(0)).contains("verify: OK");
         assertThat(leader.script("ngrid-export").exits(0)).contains("kept").doesNotContain("missed");
 
@@ -151,7 +163,8 @@ class ContainerIT {
                         "ExecStart=/opt/ngrid/bin/ngrid-run\n",
                         "KARAF_BASE=/var/lib/ngrid\n",
                         "RestartPreventExitStatus=" + EX_CONFIG);
-        assertThat(files.text("kubernetes.yaml")).contains("mountPath: /var/lib/ngrid\n", "[ngrid-check, state]");
+        assertThat(files.text("kubernetes.yaml")).contains("mountPath: /var/lib/ngrid\n", "containerPort: 8181\n");
+        assertThat(files.text("compose.yaml")).contains("127.0.0.1:8181" + files.probePath("readinessProbe"));
         Map<String, String> first = files.composeService("node-1");
         for (String other : List.of("node-2", "node-3")) {
             Map<String, String> expected = new HashMap<>(first);
@@ -186,6 +199,8 @@ class ContainerIT {
         for (Map.Entry<String, String> variable : Map.of(
                         "NGRID_SSH_PORT", "65536",
                         "NGRID_JMX_PORT", "x",
+                        "NGRID_HTTP_PORT", "0",
+                        "NGRID_CONSOLE_REMOTE", "yes",
                         "NGRID_SSH_HOST", "a b",
                         "NGRID_LOG_LEVEL", "INFOS",
                         "NGRID_ADMIN_PASSWORD_FILE", "missing",
@@ -297,7 +312,7 @@ class ContainerIT {
         final Path volume;
         private final String name;
         private final Path hosts;
-        private final int[] ports = Ports.free(3);
+        private final int[] ports = Ports.free(4);
         String address;
         Run run;
 
@@ -315,9 +330,17 @@ class ContainerIT {
                     "KARAF_BASE", volume.toString(),
                     "NGRID_PORT", "" + port,
                     "NGRID_ELECTION_TIMEOUT", "2s",
+                    "NGRID_HTTP_HOST", "127.0.0.1",
+                    "NGRID_HTTP_PORT", "" + ports[3],
                     "NGRID_SSH_PORT", "" + ports[0],
                     "NGRID_JMX_PORT", "" + ports[1],
                     "NGRID_JMX_SERVER_PORT", "" + ports[2]));
+        }
+
+        /** The status of a probe of the StatefulSet. */
+        int probe(String probe) throws IOException, InterruptedException {
+            return Loopback.get(ports[3], new DeploymentFiles(installation.home()).probePath(probe))
+                    .statusCode();
         }
 
         String host() {

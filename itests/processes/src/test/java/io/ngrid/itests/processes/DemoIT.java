@@ -2,11 +2,13 @@ package io.ngrid.itests.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +25,8 @@ class DemoIT {
     private static final Path SCRIPT = Path.of("../../karaf-assembly/target/assembly/bin/ngrid-demo");
     private static final Pattern PASS = Pattern.compile(
             "demo: PASS offered=(\\d+) delivered=(\\d+) lost=0 duplicated=0 reordered=0 failover_ms=\\d+");
+
+    private static final Pattern CONSOLE = Pattern.compile("http://127\\.0\\.0\\.1:(\\d+)/ngrid/");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) // keeps the nodes' logs after a failure
     Path directory;
@@ -43,14 +47,55 @@ class DemoIT {
         assertThat(output.get(output.size() - 1)).startsWith("demo: FAIL").contains("lost=1 duplicated=1 reordered=1");
     }
 
+    /** Also the test of the metrics with a real Prometheus, because it needs a cluster with traffic. */
     @Test
-    void stopsItsProcessesWhenInterrupted() throws IOException, InterruptedException {
-        Process demo = start("--messages", "1000000");
-        await().atMost(PlainCluster.LONG)
-                .until(() -> output().stream().anyMatch(line -> line.contains("3 of 3 nodes")));
-        demo.destroy();
-        assertThat(demo.waitFor(2, TimeUnit.MINUTES)).isTrue();
+    void keepsTheClusterRunningUntilInterrupted() throws IOException, InterruptedException {
+        Process demo = start("--keep", "--messages", "100");
+        try {
+            await().atMost(Duration.ofMinutes(9))
+                    .failFast(() -> !demo.isAlive())
+                    .until(() -> output().stream().anyMatch(line -> line.contains("press Ctrl-C")));
+            String output = String.join("\n", output());
+            assertThat(output).containsPattern(PASS).contains("log in as karaf with the password karaf");
+            List<Integer> ports = CONSOLE.matcher(output)
+                    .results()
+                    .map(match -> Integer.valueOf(match.group(1)))
+                    .toList();
+            assertThat(ports).hasSize(3);
+            for (int port : ports) {
+                await().atMost(PlainCluster.LONG)
+                        .ignoreExceptions()
+                        .until(() -> Loopback.get(port, "/ngrid/api/overview").statusCode() == 401);
+            }
+            if (Prometheus.isInstalled()) {
+                scrape(ports);
+            }
+        } finally {
+            demo.destroy();
+            assertThat(demo.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        }
         assertNoProcessRemains();
+        assumeTrue(Prometheus.isInstalled(), "prometheus is not installed");
+    }
+
+    private void scrape(List<Integer> ports) throws IOException {
+        try (Prometheus prometheus =
+                new Prometheus(directory, SCRIPT.resolveSibling("../deployment/ngrid-alerts.yaml"), ports)) {
+            prometheus.awaitResult(
+                    "sum(ngrid_ready) == 3 and sum(ngrid_is_leader) == 1 and sum(ngrid_peer_connected) == 6");
+            prometheus.awaitResult("count(ngrid_peer_lag_entries) == 2");
+            prometheus.awaitResult(
+                    "count(ngrid_peer_sent_bytes_total > 0 and ngrid_peer_received_bytes_total > 0 and ngrid_peer_reconnects_total) == 6");
+            prometheus.awaitResult("ngrid_queue_consumers{queue='orders'} == 3");
+            prometheus.awaitResult("ngrid_queue_elements{queue='emails',state='delayed'} > 0");
+            prometheus.awaitResult("ngrid_map_entries{map='shipments'} > 0");
+            for (String histogram : List.of("call", "fsync", "peer_ack", "queue_handling")) {
+                prometheus.awaitResult(
+                        "histogram_quantile(0.9, rate(ngrid_" + histogram + "_duration_seconds_bucket[1m])) > 0");
+            }
+            prometheus.awaitResult("ALERTS{alertname='NGridDeadLetters',queue='orders'}");
+            prometheus.awaitResult("ALERTS{alertname='NGridQueueWithoutConsumer',queue='invoices'}");
+        }
     }
 
     private List<String> run(int exit, String... options) throws IOException, InterruptedException {
@@ -67,7 +112,7 @@ class DemoIT {
     }
 
     private Process start(String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), "--keep", nodes()));
+        List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), "--directory", nodes()));
         command.addAll(Arrays.asList(options));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectError(new File(directory.toFile(), "errors"))

@@ -53,6 +53,12 @@ final class DeploymentFiles {
         return pairs(text("ngrid.env"), "(?m)^([A-Z_]+)=\"?([^\"\n]*)\"?$");
     }
 
+    /** The path that a probe of the StatefulSet requests. */
+    String probePath(String probe) throws IOException {
+        return pairs(text("kubernetes.yaml"), "(\\w+Probe):\\s+httpGet:\\s+path: (.*)")
+                .get(probe);
+    }
+
     private static Map<String, String> pairs(String text, String pattern) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (MatchResult pair : Pattern.compile(pattern).matcher(text).results().toList()) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.KarafInstance;
+import io.ngrid.testkit.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +97,53 @@ class DistributionIT {
                 .doesNotContain("Reading");
         assertThat(script("ngrid-restore", backup.toString())).contains("${env:NGRID_UNSET} has no value", "FAILED");
         assertThat(script("ngrid-export", data.toString())).contains("kept");
+    }
+
+    @Test
+    void httpSurvivesATakenPortAnUpgradeAndAMissingNode() throws Exception {
+        karaf = karafs.unpacked();
+        try (ServerSocket taken = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
+            karaf.enableHttp(taken.getLocalPort());
+            karaf.start();
+            KarafNodes.awaitBoot(karaf);
+            awaitShell("ngrid:queue-offer default kept", "offered");
+            await().atMost(LONG).until(() -> log().contains("Address already in use"));
+        }
+        karaf.enableHttp(Ports.free(1)[0]);
+        awaitProbe("ready", 200);
+        assertThat(log()).doesNotContain("HTTP:8080", "0.0.0.0:");
+
+        Kar next = NextKar.withSameApi(Kar.built(), karafs.directory());
+        assertThat(KarafNodes.shell(
+                        karaf, "kar:install file:" + next.file() + "; feature:install -u ngrid/" + next.version()))
+                .doesNotContain("Error");
+        awaitShell("bundle:list -l", "mvn:io.ngrid/ngrid-console/" + next.version());
+        awaitProbe("ready", 200);
+        assertThat(KarafNodes.shell(karaf, "bundle:list -l").lines())
+                .filteredOn(line -> line.matches(".*/ngrid-(node|metrics|console)/.*"))
+                .hasSize(3)
+                .allMatch(line -> line.contains("/" + next.version()));
+
+        Files.delete(karaf.base().resolve("etc/io.ngrid.node.cfg"));
+        await().atMost(LONG)
+                .until(() -> Loopback.get(karaf.httpPort(), "/ngrid-metrics/metrics")
+                        .body()
+                        .contains("ngrid_node_running 0"));
+        awaitProbe("ready", 503);
+        awaitProbe("live", 200);
+    }
+
+    private void awaitProbe(String probe, int status) {
+        await(probe)
+                .atMost(LONG)
+                .ignoreExceptions()
+                .until(() -> Loopback.get(karaf.httpPort(), "/ngrid-metrics/" + probe)
+                                .statusCode()
+                        == status);
+    }
+
+    private String log() throws IOException {
+        return Files.readString(karaf.base().resolve("data/log/karaf.log"));
     }
 
     private List<String> advice() throws IOException {

@@ -55,6 +55,11 @@ class RepositoryIT {
         }
     }
 
+    @Test
+    void containsTheAlertRules() throws IOException {
+        assertThat(sibling(jar("ngrid-metrics"), "-alerts.yaml")).content().contains("alert: NGridNoLeader");
+    }
+
     @ParameterizedTest
     @MethodSource("bundles")
     void aBundleHasItsPomSourcesAndLicences(String artifact) throws IOException {

@@ -1,0 +1,52 @@
+package io.ngrid.examples.shop;
+
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryListener;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueListener;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Reference;
+
+/** Ships each order, and rejects those without an address. */
+@Component(
+        service = QueueListener.class,
+        property = {"ngrid.queue=orders", "ngrid.concurrency=2"},
+        configurationPid = Customers.PID,
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
+@SuppressWarnings("NullAway.Init") // references are set before the first delivery
+public final class Shipping implements DeliveryListener<String> {
+    private static final Duration EMAIL_DELAY = Duration.ofSeconds(30);
+
+    @Reference(target = "(ngrid.map=shipments)")
+    private DistributedMap<String, String> shipments;
+
+    private DistributedQueue<String> emails;
+    private DistributedQueue<String> invoices;
+
+    @Reference(target = "(ngrid.queue=emails)")
+    void setEmails(DistributedQueue<String> emails) {
+        this.emails = emails;
+    }
+
+    @Reference(target = "(ngrid.queue=invoices)")
+    void setInvoices(DistributedQueue<String> invoices) {
+        this.invoices = invoices;
+    }
+
+    @Override
+    public void onDelivery(Delivery<String> delivery) throws InterruptedException {
+        String order = delivery.element();
+        if (order.contains("\"address\":\"\"")) {
+            delivery.reject("the order has no address");
+            return;
+        }
+        Thread.sleep(ThreadLocalRandom.current().nextLong(20, 200)); // the work
+        String id = "order-" + delivery.sequence();
+        shipments.put(id, order); // harmless to repeat after a crash, unlike the two offers
+        delivery.ackWith(emails.offering("How was your " + id + "?", EMAIL_DELAY), invoices.offering(order));
+    }
+}

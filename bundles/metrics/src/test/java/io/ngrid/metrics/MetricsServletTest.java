@@ -1,0 +1,276 @@
+package io.ngrid.metrics;
+
+import static io.ngrid.metrics.AlertRulesTest.find;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeState;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.management.service.ManagementService;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Ports;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class MetricsServletTest {
+    private static final Duration LONG = Duration.ofMinutes(3);
+
+    @TempDir
+    Path directory;
+
+    private final MetricsServlet servlet = new MetricsServlet();
+    private final List<NGridNode> nodes = new ArrayList<>();
+    private ManagementService management;
+
+    @AfterEach
+    void stop() {
+        if (management != null) {
+            management.close();
+        }
+        nodes.forEach(NGridNode::close);
+    }
+
+    @Test
+    void containerWithoutNodeIsLiveButNotReady() throws IOException {
+        assertThat(get("/live").status).isEqualTo(200);
+        assertThat(get("/ready").status).isEqualTo(503);
+        assertThat(get("/ready").text()).startsWith("FAIL state no node is running");
+        assertThat(series()).containsExactly("ngrid_node_running 0.0");
+    }
+
+    @Test
+    void readinessFollowsTheQuorumAndLivenessDoesNot() throws IOException {
+        int[] ports = Ports.free(2);
+        NGridNode node = watch(start(0, ports));
+        await().atMost(LONG).until(() -> get("/ready").text().startsWith("FAIL state FORMING\n"));
+        assertThat(get("/ready").status).isEqualTo(503);
+        assertThat(get("/live").status).isEqualTo(200);
+        assertThat(series())
+                .contains("ngrid_ready 0.0", "ngrid_has_leader 0.0", "ngrid_node_state{state=\"forming\"} 1.0");
+
+        NGridNode other = start(1, ports);
+        await().atMost(LONG).until(() -> get("/ready").status == 200);
+        awaitSeries("ngrid_ready 1.0", "ngrid_voters 2.0", "ngrid_peer_connected{peer=\"node-1\"} 1.0");
+
+        other.close();
+        await().atMost(LONG).until(() -> get("/ready").status == 503);
+        assertThat(get("/live").status).isEqualTo(200);
+
+        node.close();
+        assertThat(get("/live").status).isEqualTo(503);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEGRADED", "REFUSED"})
+    void nodeThatARestartDoesNotRepairIsLiveAndHidesTheReason(NodeState state) {
+        NodeView node = (NodeView) start(0, Ports.free(1));
+        NodeStatus real = node.status();
+        NodeStatus failed = new NodeStatus(
+                real.node(),
+                real.address(),
+                real.cluster(),
+                real.clusterId(),
+                real.storageId(),
+                state,
+                "cannot read /secret",
+                null,
+                real.epoch(),
+                real.voters(),
+                real.role(),
+                real.quorums(),
+                real.log(),
+                real.applied(),
+                real.disk(),
+                real.activity(),
+                real.featureLevel(),
+                List.of(),
+                List.of(),
+                List.of());
+        management = new ManagementService(
+                Exchange.proxy(
+                        NodeView.class,
+                        (self, call, arguments) ->
+                                call.getName().equals("status") ? failed : call.invoke(node, arguments)),
+                List::of);
+        servlet.management = management;
+        assertThat(get("/live").status).isEqualTo(200);
+        assertThat(get("/ready").status).isEqualTo(503);
+        assertThat(get("/ready").text() + get("/live").text() + get("/metrics").text())
+                .startsWith("FAIL state " + state + "\n")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void figuresAreExportedWithoutContentAndDeadLettersLeaveTheNodeReady() throws Exception {
+        workload();
+        assertThat(get("/ready").status).isEqualTo(200);
+        assertThat(get("/metrics").text() + get("/ready").text() + get("/live").text())
+                .doesNotContain("secret", ".dlq");
+        assertThat(series())
+                .anyMatch(line -> line.matches("ngrid_fsync_duration_seconds_count [1-9].*"))
+                .anyMatch(line ->
+                        line.matches("ngrid_call_duration_seconds_bucket\\{kind=\"write\",le=\"\\+Inf\"} [1-9].*"))
+                .noneMatch(line -> line.startsWith("ngrid_certificate"));
+        assertThat(Promtool.run(get("/metrics").text(), "check", "metrics")).isEmpty();
+    }
+
+    @Test
+    void manualAndRulesNameTheExportedMetrics() throws Exception {
+        workload();
+        List<String> exported =
+                new ArrayList<>(find("# TYPE (\\w+)", get("/metrics").text()));
+        // These need peers or TLS.
+        exported.addAll(List.of(
+                "ngrid_peer_connected",
+                "ngrid_peer_sent_bytes_total",
+                "ngrid_peer_received_bytes_total",
+                "ngrid_peer_reconnects_total",
+                "ngrid_peer_lag_entries",
+                "ngrid_peer_ack_duration_seconds",
+                "ngrid_certificate_expiry_timestamp_seconds"));
+        assertThat(find("`(ngrid_\\w+)[`{]", Files.readString(AlertRulesTest.MANUAL)))
+                .hasSameElementsAs(exported);
+        assertThat(find("(ngrid_\\w+?)(?:_bucket)?\\b", Files.readString(AlertRulesTest.RULES)))
+                .isSubsetOf(exported);
+    }
+
+    @Test
+    void eachQueueAddsThirteenSeries() throws IOException {
+        NGridNode node = watch(start(0, Ports.free(1)));
+        await().atMost(LONG).until(node::canServe);
+        IntStream.range(0, 1_000).parallel().forEach(i -> node.createQueue(QueueSettings.of("queue-" + i, "string")));
+        management.monitoring().statusNow();
+        assertThat(series().stream().filter(line -> line.contains("queue=\"")).count())
+                .isEqualTo(13_000);
+    }
+
+    @Test
+    void scrapeIsCompressedOnRequest() throws IOException {
+        Exchange exchange = new Exchange();
+        exchange.acceptEncoding = "gzip, deflate";
+        exchange.send(servlet, "/metrics");
+        assertThat(exchange.headers).containsEntry("Content-Encoding", "gzip");
+        byte[] text = new GZIPInputStream(new ByteArrayInputStream(exchange.body.toByteArray())).readAllBytes();
+        assertThat(new String(text, UTF_8)).isEqualTo(get("/metrics").text());
+    }
+
+    @Test
+    void concurrentScrapesAreLimitedButProbesAreNot() {
+        List<Integer> statuses = new ArrayList<>();
+        scrapeWithin(MetricsServlet.MAX_SCRAPES, () -> {
+            statuses.add(get("/metrics").status);
+            statuses.add(get("/live").status);
+        });
+        assertThat(statuses).containsExactly(503, 200);
+        assertThat(get("/metrics").status).isEqualTo(200);
+    }
+
+    @Test
+    void otherPathsAndMethodsAreRejected() throws IOException {
+        assertThat(get(null).status).isEqualTo(404);
+        assertThat(get("/health").text()).contains("/ngrid-metrics/live");
+        Exchange post = new Exchange();
+        post.method = "POST";
+        assertThat(post.send(servlet, "/live").status).isEqualTo(405);
+    }
+
+    /** Runs an action while several scrapes are in progress. */
+    private void scrapeWithin(int scrapes, Runnable action) {
+        Exchange exchange = new Exchange();
+        exchange.beforeBody = scrapes == 1 ? action : () -> scrapeWithin(scrapes - 1, action);
+        assertThat(send(exchange, "/metrics").status).isEqualTo(200);
+    }
+
+    private void workload() throws InterruptedException {
+        NGridNode node = watch(start(0, Ports.free(1)));
+        await().atMost(LONG)
+                .until(() -> node.state() == NodeState.LEADER
+                        && management.monitoring().status().featureLevel() >= 7);
+        DistributedQueue<String> orders =
+                node.queue(new QueueSettings("orders", "string", List.of(), 100, FullPolicy.REJECT), Codecs.string());
+        orders.offerAll(Stream.generate(() -> "secret element").limit(8).toList());
+        orders.offerDelayed("secret element", Duration.ofDays(1));
+        orders.poll();
+        Duration lease = Duration.ofHours(1);
+        orders.receive(LONG, lease).orElseThrow().reject("secret reason");
+        orders.receive(LONG, lease).orElseThrow().ack();
+        assertThat(orders.receive(2, LONG, lease)).hasSize(2);
+        node.map("prices", Codecs.string(), Codecs.string()).put("secret key", "secret value");
+        awaitSeries(
+                "ngrid_queue_elements{queue=\"orders\",state=\"ready\"} 3.0",
+                "ngrid_queue_elements{queue=\"orders\",state=\"in_flight\"} 2.0",
+                "ngrid_queue_elements{queue=\"orders\",state=\"delayed\"} 1.0",
+                "ngrid_queue_elements{queue=\"orders\",state=\"dead\"} 1.0",
+                "ngrid_queue_capacity_elements{queue=\"orders\"} 100.0",
+                "ngrid_queue_offered_total{queue=\"orders\"} 9.0",
+                "ngrid_queue_polled_total{queue=\"orders\"} 1.0",
+                "ngrid_queue_acknowledged_total{queue=\"orders\"} 1.0",
+                "ngrid_queue_consumers{queue=\"orders\"} 1.0",
+                "ngrid_map_entries{map=\"prices\"} 1.0",
+                "ngrid_is_leader 1.0");
+        await().atMost(LONG).until(() -> get("/metrics").text().contains("ngrid_disk_free_bytes"));
+    }
+
+    private NGridNode start(int index, int[] ports) {
+        NGridNode node = NGridNodes.start(NGridConfig.builder()
+                .nodeId("node-" + index)
+                .port(ports[index])
+                .peers(IntStream.of(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new))
+                .dataDirectory(directory.resolve("node-" + index))
+                .build());
+        nodes.add(node);
+        return node;
+    }
+
+    private NGridNode watch(NGridNode node) {
+        management = new ManagementService((NodeView) node, List::of);
+        servlet.management = management;
+        return node;
+    }
+
+    private void awaitSeries(String... expected) {
+        await().atMost(LONG).untilAsserted(() -> assertThat(series()).contains(expected));
+    }
+
+    private List<String> series() {
+        return get("/metrics")
+                .text()
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
+    }
+
+    private Exchange get(String path) {
+        return send(new Exchange(), path);
+    }
+
+    private Exchange send(Exchange exchange, String path) {
+        try {
+            return exchange.send(servlet, path);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
