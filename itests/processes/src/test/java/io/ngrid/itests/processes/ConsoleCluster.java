@@ -61,7 +61,7 @@ final class ConsoleCluster implements BeforeEachCallback, AfterEachCallback, Aft
         for (KarafInstance node : nodes) {
             node.enableHttp(Ports.free(1)[0]);
             // A test must know the leader, so leadership must not move by itself.
-            node.edit("io.ngrid.node.cfg", Map.of("handback", "manual"));
+            node.edit("io.ngrid.node.cfg", Map.of("handback", "off"));
             for (String user : List.of("viewer", "manager", "admin", "nobody")) {
                 node.edit("users.properties", Map.of(user, user + "," + user));
             }
