@@ -80,5 +80,10 @@
       <artifactId>ngrid-nqueue-storage</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,273 @@
+package io.ngrid.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.Printable;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The routes against a real node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ApiTest {
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    private TestConsole console;
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        console = new TestConsole(NGridConfig.builder()
+                .port(0)
+                .dataDirectory(directory)
+                .operationTimeout(LONG)
+                .build());
+    }
+
+    @AfterAll
+    void stop() {
+        console.close();
+    }
+
+    @Test
+    void createsChangesPausesPurgesAndDeletesAQueue() {
+        assertThat(result("queue/create", "queue=life&capacity=1")).isEqualTo("created");
+        assertThat(result("queue/offer", "queue=life&text=a")).isEqualTo("offered");
+        assertThat(console.post("queue/offer", "queue=life&text=b").error()).isEqualTo("409 rejected");
+        assertThat(console.post("queue/set", "queue=life&capasity=2").error()).isEqualTo("400 invalid");
+        result("queue/set", "queue=life&capacity=2");
+        assertThat(console.get("queue/settings", "queue=life")
+                        .ok()
+                        .at("/settings/capacity")
+                        .asText())
+                .isEqualTo("2");
+
+        result("queue/pause", "queue=life");
+        await().untilAsserted(() -> {
+            JsonNode detail = console.get("queue", "queue=life").ok();
+            assertThat(detail.at("/queue/ready").asInt()).isEqualTo(1);
+            assertThat(detail.get("findings").findValuesAsText("code")).containsExactly("paused");
+        });
+        result("queue/resume", "queue=life");
+        assertThat(console.node.queue("life", Codecs.string()).admin().isPaused())
+                .isFalse();
+
+        assertThat(console.post("queue/delete", "queue=life").error()).isEqualTo("409 rejected");
+        result("queue/purge", "queue=life");
+        assertThat(texts("queue=life")).isEmpty();
+        result("queue/offer", "queue=life&text=c");
+        result("queue/delete", "queue=life&force=true");
+        assertThat(console.get("queue/settings", "queue=life").error()).isEqualTo("404 not-found");
+        await().untilAsserted(() -> assertThat(
+                        console.get("events", "filter=LIFE&limit=1").ok().findValuesAsText("action"))
+                .containsExactly("queue-delete"));
+    }
+
+    @Test
+    void pagesAndChangesSingleElements() throws InterruptedException {
+        DistributedQueue<String> queue = console.node.queue("work", Codecs.string());
+        queue.offerAll(List.of("a", "b", "c", "d"));
+        for (Delivery<String> delivery : queue.receive(4, LONG, LONG)) {
+            delivery.reject("<bad>");
+        }
+        queue.offerDelayed("later", LONG);
+        result("queue/create", "queue=other");
+
+        JsonNode first =
+                console.get("elements", "queue=work&state=DEAD&limit=3").ok();
+        assertThat(first.findValuesAsText("text")).containsExactly("a", "b", "c");
+        assertThat(texts("queue=work&state=DEAD&from=" + first.get("next"))).containsExactly("d");
+        List<String> dead = first.findValuesAsText("sequence").stream()
+                .map(sequence -> "queue=work&sequence=" + sequence)
+                .toList();
+        assertThat(console.get("element", dead.get(0)).ok().get("reason").asText())
+                .isEqualTo("<bad>");
+
+        assertThat(console.post("element/deliver", dead.get(0)).error()).isEqualTo("409 rejected");
+        result("element/retry", dead.get(0));
+        result("element/move", dead.get(1) + "&target=other");
+        result("element/delete", dead.get(2));
+        assertThat(console.post("element/delete", dead.get(2)).error()).isEqualTo("404 not-found");
+        result(
+                "element/deliver",
+                "queue=work&sequence="
+                        + console.get("elements", "queue=work&state=DELAYED")
+                                .ok()
+                                .at("/elements/0/sequence"));
+        assertThat(console.post("queue/redrive", "queue=work").ok().get("count").asInt())
+                .isEqualTo(1);
+
+        assertThat(texts("queue=work")).containsExactlyInAnyOrder("a", "later", "d");
+        assertThat(texts("queue=other")).containsExactly("b");
+    }
+
+    @Test
+    void filtersSortsAndPagesQueues() {
+        for (int i = 0; i < 12; i++) {
+            console.node
+                    .queue("list-" + (char) ('a' + i), Codecs.string())
+                    .offerAll(IntStream.rangeClosed(0, i / 2)
+                            .mapToObj(String::valueOf)
+                            .toList());
+        }
+        await().untilAsserted(() -> {
+            JsonNode page = console.get("queues", "filter=LIST-&sort=ready&order=desc&offset=1&limit=3")
+                    .ok();
+            assertThat(page.get("total").asInt()).isEqualTo(12);
+            assertThat(page.findValuesAsText("name")).containsExactly("list-l", "list-i", "list-j");
+        });
+
+        JsonNode overview = console.get("overview", "").ok();
+        assertThat(overview.get("queues")).hasSize(10);
+        assertThat(overview.at("/queues/0/name").asText()).isEqualTo("list-k");
+        assertThat(overview.at("/totals/ready").asInt()).isGreaterThanOrEqualTo(42);
+        assertThat(overview.at("/cluster/leader").asText()).isEqualTo("node-1");
+        assertThat(console.get("nodes", "").ok().at("/nodes/0/state").asText()).isEqualTo("LEADER");
+        assertThat(console.get("consumers", "").ok().get("consumers").isArray()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".", "..", "a/b", " a+b&c=d%2F ", "\"\\\n\0", "é😀<script>"})
+    void anyTextCanBeAKey(String key) {
+        String entry = "map=keys&key=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
+        result("map/create", "map=keys");
+        String json = console.service.json().write(Map.of("map", "keys", "key", key, "value", key));
+        console.send("manager", "POST", "map/put", "", "application/json; charset=utf-8", json)
+                .ok();
+
+        assertThat(console.get("map/entry", entry).ok().at("/value/text").asText())
+                .isEqualTo(key);
+        assertThat(console.post("map/entry", entry).ok().get("key").asText()).isEqualTo(key);
+        assertThat(console.get("map/keys", "map=keys").ok().at("/keys/0").asText())
+                .isEqualTo(key);
+        result("map/remove", entry);
+        assertThat(console.get("map/entry", entry).body().get("message").asText())
+                .contains(Printable.of(key));
+        assertThat(console.post("map/remove", entry).error()).isEqualTo("404 not-found");
+    }
+
+    @Test
+    void listsChangesAndDeletesAMap() {
+        result("map/create", "map=prices");
+        result("map/set", "map=prices&ttl=1h");
+        assertThat(Stream.of("a", "b", "a").map(key -> result("map/put", "map=prices&value=1&key=" + key)))
+                .containsExactly("added", "added", "replaced");
+
+        assertThat(console.get("map/settings", "map=prices")
+                        .ok()
+                        .at("/settings/ttl")
+                        .asText())
+                .isEqualTo("1h");
+        assertThat(console.get("map/keys", "map=prices&limit=1")
+                        .ok()
+                        .get("truncated")
+                        .asBoolean())
+                .isTrue();
+        assertThat(console.get("map/keys", "map=prices&limit=2")
+                        .ok()
+                        .get("truncated")
+                        .asBoolean())
+                .isFalse();
+        await().until(() ->
+                console.get("map", "map=prices").body().at("/map/size").asInt() == 2);
+        assertThat(console.get("maps", "filter=pri&sort=size").ok().findValuesAsText("name"))
+                .containsExactly("prices");
+        assertThat(console.post("map/delete", "map=prices").error()).isEqualTo("409 rejected");
+        assertThat(result("map/delete", "map=prices&force=true")).isEqualTo("deleted");
+    }
+
+    @Test
+    void runsClusterOperations() {
+        result("queue/create", "queue=formed");
+        assertThat(console.post("cluster/transfer-leadership", "node=node-1")
+                        .ok()
+                        .get("leader")
+                        .asText())
+                .isEqualTo("node-1");
+        assertThat(result("cluster/upgrade", "")).contains("level");
+        assertThat(console.post("cluster/promote", "node=node-9").error()).isEqualTo("409 failed");
+        assertThat(console.post("cluster/remove", "node=node-1")
+                        .body()
+                        .get("message")
+                        .asText())
+                .contains("only voter");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "queues,limit=0,400",
+        "queues,limit=1000,200",
+        "queues,limit=1001,400",
+        "queues,limit=x,400",
+        "queues,sort=colour,400",
+        "queues,limt=1,400",
+        "queues,limit=1&limit=2,400",
+        "queues,filter,400",
+        "queues,filter=%ff,400",
+        "queues,filter=%,400",
+        "queue,'',400",
+        "queue,queue=.,404",
+        "elements,queue=..,404",
+        "element,queue=a&sequence=-1,400",
+        "nothing,'',404",
+        "queue/purge,queue=a,405",
+        "login,'',405",
+        "logout,'',405"
+    })
+    void checksRoutesAndParameters(String route, String query, int status) {
+        assertThat(console.get(route, query).status()).isEqualTo(status);
+    }
+
+    @Test
+    void rejectsMalformedAndOversizedBodies() {
+        result("queue/create", "queue=bodies");
+        String form = "queue=bodies&text=";
+        String largest = form + "x".repeat((1 << 20) - form.length());
+
+        assertThat(console.post("queue/offer", largest + "x").error()).isEqualTo("413 too-large");
+        assertThat(console.post("login", "user=a&password=" + "x".repeat(4096)).error())
+                .isEqualTo("413 too-large");
+        assertThat(console.post("queue/offer", "{\"queue\": \"bodies\"}").body().toString())
+                .contains("application/json");
+        assertThat(console.send("admin", "POST", "queue/offer", "", "text/plain", form)
+                        .error())
+                .isEqualTo("415 unsupported-type");
+        assertThat(console.send("admin", "POST", "queue/offer", "", "application/json", "[1]")
+                        .error())
+                .isEqualTo("400 invalid");
+        assertThat(console.send("admin", "POST", "queue/offer", "text=a", TestConsole.FORM, form)
+                        .error())
+                .isEqualTo("400 invalid");
+        assertThat(console.send("viewer", "POST", "queue/offer", "", TestConsole.FORM, form)
+                        .error())
+                .isEqualTo("403 forbidden");
+        assertThat(texts("queue=bodies")).isEmpty();
+        assertThat(result("queue/offer", largest)).isEqualTo("offered");
+    }
+
+    private String result(String route, String form) {
+        return console.post(route, form).ok().get("result").asText();
+    }
+
+    private List<String> texts(String query) {
+        return console.get("elements", query).ok().findValuesAsText("text");
+    }
+}
