@@ -1,8 +1,8 @@
 package io.ngrid.console.auth;
 
 import static io.ngrid.console.http.Requests.basic;
-import static io.ngrid.console.http.Requests.from;
 import static io.ngrid.console.http.Requests.status;
+import static io.ngrid.console.http.Requests.via;
 import static io.ngrid.console.http.Requests.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -68,7 +68,7 @@ class AuthenticatorTest {
     @Test
     void theCookieIsProtectedAndDiffersByPort() {
         assertThat(cookie(PAGE)).matches("ngrid-\\w+=[0-9a-f]{64}; HttpOnly; SameSite=Strict");
-        assertThat(cookie(from("127.0.0.1", true, PAGE))).endsWith("; Secure");
+        assertThat(cookie(via("127.0.0.1", true, PAGE))).endsWith("; Secure");
         assertThat(cookie(with("X-NGrid-Console", "1", "Origin", "https://localhost:8181")))
                 .endsWith("; Secure");
         assertThat(cookie(with("X-NGrid-Console", "1", "Host", "localhost:8182")))
@@ -162,7 +162,7 @@ class AuthenticatorTest {
                 .isInstanceOfSatisfying(
                         HttpException.class,
                         e -> assertThat(e.response().headers()).containsEntry("Retry-After", "10"));
-        assertThat(Stream.of(session, from("127.0.0.2", false, right), with("Authorization", basic("bob", PASSWORD)))
+        assertThat(Stream.of(session, via("127.0.0.2", false, right), with("Authorization", basic("bob", PASSWORD)))
                         .map(this::statusOf))
                 .containsOnly(200);
         now.addAndGet(10_000);

@@ -1,7 +1,7 @@
 package io.ngrid.console.auth;
 
-import static io.ngrid.console.http.Requests.from;
 import static io.ngrid.console.http.Requests.status;
+import static io.ngrid.console.http.Requests.via;
 import static io.ngrid.console.http.Requests.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,7 @@ class OriginPolicyTest {
     })
     void otherHostNamesMustBeListedUnlessTlsChecksThem(String host, int expected) {
         assertThat(status(() -> policy.checkConnection(with("Host", host)))).isEqualTo(expected);
-        assertThat(status(() -> policy.checkConnection(from("127.0.0.1", true, with("Host", host)))))
+        assertThat(status(() -> policy.checkConnection(via("127.0.0.1", true, with("Host", host)))))
                 .isEqualTo(200);
     }
 
@@ -45,7 +45,7 @@ class OriginPolicyTest {
         "2001:db8::1,403"
     })
     void remoteClientsCanBeExcluded(String address, int expected) {
-        Request request = from(address, false, with());
+        Request request = via(address, false, with());
         assertThat(status(() -> policy.checkConnection(request))).isEqualTo(200);
         properties.put("ngrid.console.remote", "false");
         assertThat(status(() -> policy.checkConnection(request))).isEqualTo(expected);

@@ -33,7 +33,7 @@ public final class Requests {
     }
 
     /** The same request on another connection. */
-    public static Request from(String address, boolean secure, Request request) {
+    public static Request via(String address, boolean secure, Request request) {
         return new Request(
                 request.method(), request.path(), request.query(), secure, address, request.headers(), request.body());
     }
