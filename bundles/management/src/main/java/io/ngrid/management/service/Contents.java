@@ -23,10 +23,7 @@ final class Contents {
      * @param owner the queue or map, for the error message
      */
     static byte[] encode(String owner, String codec, String text) {
-        if (!isText(codec)) {
-            throw new ConfigurationException(owner + " has codec " + codec
-                    + "; text can be written with the codecs string, bytes and json only");
-        }
+        requireText(owner, codec);
         if (codec.equals(JSON)) {
             JacksonJson.validate(text);
         }
@@ -35,6 +32,9 @@ final class Contents {
 
     /** Encodes a key as {@link #text} shows it. */
     static byte[] key(MapSettings map, String key) {
+        if (map.keyCodec().equals(JSON)) {
+            return JacksonJson.canonical(key);
+        }
         if (isText(map.keyCodec())) {
             return Codecs.string().encode(key);
         }
@@ -105,5 +105,12 @@ final class Contents {
 
     private static boolean isText(String codec) {
         return codec.equals("string") || codec.equals("bytes") || codec.equals(JSON);
+    }
+
+    static void requireText(String owner, String codec) {
+        if (!isText(codec)) {
+            throw new ConfigurationException(owner + " has codec " + codec
+                    + "; text can be written with the codecs string, bytes and json only");
+        }
     }
 }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
@@ -29,7 +30,10 @@ final class JacksonJson implements Json {
     private static final class Holder {
         static final ObjectMapper MAPPER = JsonMapper.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .enable(
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                        DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .addModule(new SimpleModule()
                         .addSerializer(NodeId.class, ToStringSerializer.instance)
@@ -77,6 +81,20 @@ final class JacksonJson implements Json {
         JsonNode value = parse(text.getBytes(StandardCharsets.UTF_8));
         if (value.isMissingNode() || value.isNull()) {
             throw new IllegalArgumentException("expected a JSON value other than null");
+        }
+    }
+
+    /** Encodes a map key as codec json does, since keys are compared by their bytes: compact, with members sorted by name and without null members. */
+    static byte[] canonical(String text) {
+        validate(text);
+        try {
+            return Holder.MAPPER
+                    .writer()
+                    .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                    .without(JsonNodeFeature.WRITE_NULL_PROPERTIES)
+                    .writeValueAsBytes(parse(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot write a parsed key", e);
         }
     }
 

@@ -128,6 +128,7 @@ final class MapService implements MapOperations {
     }
 
     private static byte[] encodeKey(MapSettings map, String key) {
-        return Contents.encode("map " + map.name() + ", for its keys,", map.keyCodec(), key);
+        Contents.requireText("map " + map.name() + ", for its keys,", map.keyCodec());
+        return Contents.key(map, key);
     }
 }

@@ -39,6 +39,9 @@ class ContentsTest {
         byte[] body = Contents.encode("queue q", "json", "{\"id\": 1}");
         assertThat(Contents.show("json", body, Optional::empty, 100))
                 .isEqualTo(new Content(Content.Format.JSON, "{\"id\": 1}", 9, false, ""));
+        assertThat(Contents.key(MapSettings.of("m", "json", "string"), "{ \"b\": 1.50, \"c\": null, \"a\": [] }"))
+                .asString()
+                .isEqualTo("{\"a\":[],\"b\":1.50}");
         for (String text : List.of("", "null", "secret", "{} {}")) {
             assertThatThrownBy(() -> Contents.encode("queue q", "json", text))
                     .isInstanceOf(IllegalArgumentException.class)

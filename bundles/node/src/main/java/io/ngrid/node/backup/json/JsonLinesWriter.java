@@ -236,7 +236,7 @@ public final class JsonLinesWriter implements ContentSink {
     }
 
     private Codec<?> codec(String where, String codec, List<String> names) {
-        if (codec.equals(Codecs.string().name())) {
+        if (JsonMembers.isText(codec)) {
             return Codecs.string();
         }
         if (codec.equals("kryo") && classes != null) {

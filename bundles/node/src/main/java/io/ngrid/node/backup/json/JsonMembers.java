@@ -132,9 +132,9 @@ final class JsonMembers {
         if (has(name + JsonLinesWriter.BASE64)) {
             return Base64.getDecoder().decode(text(name + JsonLinesWriter.BASE64));
         }
-        if (!codec.equals(Codecs.string().name())) {
+        if (!isText(codec)) {
             throw new IllegalArgumentException("codec " + codec + " needs a member " + name + JsonLinesWriter.BASE64
-                    + "; only codec string takes text");
+                    + "; only the codecs string and json take text");
         }
         return Codecs.string().encode(text(name));
     }
@@ -168,5 +168,10 @@ final class JsonMembers {
         }
         object.forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value)));
         return texts;
+    }
+
+    /** JSON elements are exported as text, which keeps their bytes exact. */
+    static boolean isText(String codec) {
+        return codec.equals(Codecs.string().name()) || codec.equals("json");
     }
 }
