@@ -1,5 +1,6 @@
 package io.ngrid.api;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
@@ -284,6 +285,63 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
+     * Returns a handle for the named lock, with {@link DistributedLock#DEFAULT_LEASE}. Does not contact the cluster.
+     *
+     * @param name the name of the lock
+     * @return the lock
+     * @throws ConfigurationException if the name is invalid
+     * @since 1.4
+     */
+    default DistributedLock lock(String name) {
+        return lock(name, DistributedLock.DEFAULT_LEASE);
+    }
+
+    /**
+     * Returns a handle for the named lock. Does not contact the cluster. In OSGi, the locks that a bundle holds are
+     * released when it stops.
+     *
+     * @param name the name of the lock
+     * @param lease how long the lock stays held after its holder has died, from one second to one hour
+     * @return the lock
+     * @throws ConfigurationException if the name is invalid
+     * @throws IllegalArgumentException if the lease is out of range
+     * @since 1.4
+     */
+    default DistributedLock lock(String name, Duration lease) {
+        throw new UnsupportedOperationException("lock");
+    }
+
+    /**
+     * Registers an instance of a singleton, with {@link DistributedLock#DEFAULT_LEASE}; see
+     * {@link #singleton(String, Duration, ClusterSingleton)}.
+     *
+     * @param name the name of the singleton and of its lock
+     * @param singleton the instance
+     * @return the registration
+     * @since 1.4
+     */
+    default SingletonRegistration singleton(String name, ClusterSingleton singleton) {
+        return singleton(name, DistributedLock.DEFAULT_LEASE, singleton);
+    }
+
+    /**
+     * Registers an instance of a singleton. Of all instances with this name in the cluster, one runs at a time. This
+     * method does not wait for the cluster.
+     *
+     * @param name the name of the singleton and of its lock
+     * @param lease how long the other instances wait after this one has died, from one second to one hour
+     * @param singleton the instance
+     * @return the registration; close it to withdraw the instance
+     * @throws ConfigurationException if the name is invalid
+     * @throws IllegalArgumentException if the lease is out of range
+     * @throws NodeClosedException if the node is closing or closed
+     * @since 1.4
+     */
+    default SingletonRegistration singleton(String name, Duration lease, ClusterSingleton singleton) {
+        throw new UnsupportedOperationException("singleton");
+    }
+
+    /**
      * Adds a listener. The listener is notified once immediately, and then after changes.
      *
      * @param listener the listener to add
@@ -303,7 +361,9 @@ public interface NGridNode extends AutoCloseable {
      *
      * <ol>
      *   <li>The {@link QueueConsumer}s of its queues are closed concurrently. Elements whose listeners finish within
-     *       ten seconds are still acknowledged.
+     *       ten seconds are still acknowledged. Its {@link ClusterSingleton}s are stopped at the same time.
+     *   <li>Its {@link HeldLock}s are lost. Each is released once its loss callbacks have returned, or left to expire if
+     *       they take more than two seconds.
      *   <li>The node stops accepting calls. Pending calls that cannot have taken effect fail with
      *       {@link NodeClosedException}.
      *   <li>The remaining writes get two seconds to complete, or no time if the calling thread is interrupted, and then

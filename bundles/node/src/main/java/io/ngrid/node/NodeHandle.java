@@ -2,7 +2,9 @@ package io.ngrid.node;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
+import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
+import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.MapSettings;
@@ -13,7 +15,9 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.SingletonRegistration;
 import io.ngrid.node.client.Application;
+import io.ngrid.node.client.lock.LockScope;
 import io.ngrid.node.client.map.ClusterMap;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ClusterQueue;
@@ -25,6 +29,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.view.NodeStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,10 +42,12 @@ class NodeHandle implements NGridNode {
 
     final NodeParts parts;
     private final Application application;
+    private final LockScope locks;
 
-    NodeHandle(NodeParts parts, Application application) {
+    NodeHandle(NodeParts parts, Application application, String bundle) {
         this.parts = parts;
         this.application = application;
+        this.locks = parts.locks.scope(bundle);
     }
 
     public final NodeStatus status() {
@@ -140,6 +147,16 @@ class NodeHandle implements NGridNode {
     @Override
     public AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts) {
         return this.parts.steps.run(Objects.requireNonNull(id, "id"), parts);
+    }
+
+    @Override
+    public DistributedLock lock(String name, Duration lease) {
+        return locks.lock(name, lease);
+    }
+
+    @Override
+    public SingletonRegistration singleton(String name, Duration lease, ClusterSingleton singleton) {
+        return locks.singleton(name, lease, singleton);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ngrid.node.backup.Backups;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.CatalogClient;
+import io.ngrid.node.client.lock.NodeLocks;
 import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
@@ -32,6 +33,7 @@ final class NodeParts {
     final StorageFactory storage;
     final CatalogClient definitions;
     final AtomicSteps steps;
+    final NodeLocks locks;
     final Backups backups;
     final CallbackExecutor callbacks;
     final ListenerThreads listenerThreads;
@@ -63,6 +65,8 @@ final class NodeParts {
         this.backups = new Backups(config, engine, client, storage);
         this.definitions = new CatalogClient(client, timeoutNanos);
         this.steps = new AtomicSteps(client, timeoutNanos);
+        this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, System::nanoTime);
+        engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }
 
@@ -98,7 +102,9 @@ final class NodeParts {
     }
 
     void close() {
+        locks.beginStoppingSingletons();
         workers.closeAll();
+        locks.close();
         management.close();
         engine.close();
         callbacks.close();

@@ -48,11 +48,11 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     private static final long GRACE_NANOS = 500_000_000L;
 
     RunningNode(NGridConfig config, NodeDependencies dependencies) {
-        this(new NodeParts(config, dependencies));
+        this(new NodeParts(config, dependencies), "");
     }
 
-    private RunningNode(NodeParts parts) {
-        super(parts, parts.application(""));
+    private RunningNode(NodeParts parts, String bundle) {
+        super(parts, parts.application(""), bundle);
     }
 
     void start() {
@@ -158,12 +158,12 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
 
     @Override
     public NGridNode managedNode() {
-        return new NodeHandle(parts, Application.UNTRACKED);
+        return new NodeHandle(parts, Application.UNTRACKED, "");
     }
 
     @Override
     public NGridNode forBundle(String bundle) {
-        return new NodeHandle(parts, parts.application(bundle));
+        return new NodeHandle(parts, parts.application(bundle), bundle);
     }
 
     @Override
@@ -212,6 +212,26 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     public void closeListeners(Predicate<Class<?>> selected) {
         parts.listenerThreads.closeIf(selected);
         parts.workers.close(selected);
+    }
+
+    @Override
+    public NGridNode withLocksOf(String bundle) {
+        return new RunningNode(parts, bundle);
+    }
+
+    @Override
+    public void closeLocks(String bundle) {
+        parts.locks.bundleStopped(bundle);
+    }
+
+    @Override
+    public void beginStoppingSingletons() {
+        parts.locks.beginStoppingSingletons();
+    }
+
+    @Override
+    public void stopSingletons() {
+        parts.locks.stopSingletons();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.ngrid.services;
 
-import io.ngrid.api.consumer.Workers;
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -13,7 +13,7 @@ import org.osgi.framework.hooks.bundle.EventHook;
 import org.osgi.framework.wiring.BundleWiring;
 
 /**
- * Closes the consumers of a bundle when it starts stopping, and all consumers if that bundle is the framework,
+ * Closes the consumers or singletons of a bundle when it starts stopping, and all of them if that bundle is the framework,
  * Declarative Services or this bundle.
  *
  * <p>This is an event hook so that it runs before bundle listeners. The listeners of Declarative Services and Blueprint
@@ -22,17 +22,19 @@ import org.osgi.framework.wiring.BundleWiring;
  */
 final class BundleStopHook implements EventHook {
     private final Bundle services;
-    private final Workers<CallTarget> workers;
+    private final Runnable closeAll;
+    private final Consumer<Bundle> closeBundle;
 
-    private BundleStopHook(Bundle services, Workers<CallTarget> workers) {
+    private BundleStopHook(Bundle services, Runnable closeAll, Consumer<Bundle> closeBundle) {
         this.services = services;
-        this.workers = workers;
+        this.closeAll = closeAll;
+        this.closeBundle = closeBundle;
     }
 
-    static ServiceRegistration<EventHook> register(BundleContext context, Workers<CallTarget> workers) {
+    static ServiceRegistration<EventHook> register(BundleContext context, Runnable closeAll, Consumer<Bundle> closeBundle) {
         return context.registerService(
                 EventHook.class,
-                new BundleStopHook(context.getBundle(), workers),
+                new BundleStopHook(context.getBundle(), closeAll, closeBundle),
                 FrameworkUtil.asDictionary(
                         Map.of(Constants.SERVICE_RANKING, Integer.MAX_VALUE))); // extenders use hooks too
     }
@@ -44,9 +46,9 @@ final class BundleStopHook implements EventHook {
         }
         Bundle bundle = event.getBundle();
         if (stopsServices(bundle)) {
-            workers.closeAll();
+            closeAll.run();
         } else {
-            workers.close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle));
+            closeBundle.accept(bundle);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.consumer.Workers;
 import java.util.function.Predicate;
 
@@ -10,4 +11,16 @@ public interface ListenerHost {
 
     /** The workers on queues that were opened through this node, each owned by the class of its listener. */
     Workers<Class<?>> workers();
+
+    /** Returns the same node, with all its interfaces, whose locks and singletons belong to a bundle. */
+    NGridNode withLocksOf(String bundle);
+
+    /** Stops the singletons of a bundle, and releases its locks. */
+    void closeLocks(String bundle);
+
+    /** Tells all singletons to stop, and refuses new ones. Does not wait. */
+    void beginStoppingSingletons();
+
+    /** Stops all singletons and waits for them. */
+    void stopSingletons();
 }

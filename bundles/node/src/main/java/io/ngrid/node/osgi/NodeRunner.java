@@ -194,7 +194,7 @@ public final class NodeRunner {
         node.addListener(check);
         check.changed(node);
         String[] types = {NGridNode.class.getName(), NodeView.class.getName()};
-        return new Running(config, node, bundle.registerService(types, node, properties(config, node)));
+        return new Running(config, node, bundle.registerService(types, new NodeServiceFactory((ListenerHost) node), properties(config, node)));
     }
 
     private static Hashtable<String, Object> properties(NGridConfig config, NGridNode node) {
@@ -228,11 +228,14 @@ public final class NodeRunner {
      * listeners may still need them.
      */
     private static void drain(Running closing) {
-        Workers<Class<?>> workers = ((ListenerHost) closing.node()).workers();
+        ListenerHost host = (ListenerHost) closing.node();
+        Workers<Class<?>> workers = host.workers();
+        host.beginStoppingSingletons();
         workers.pause();
         Hashtable<String, Object> properties = properties(closing.config(), closing.node());
         properties.put("ngrid.draining", true);
         closing.registration().setProperties(properties); // returns once the services bundle has drained its consumers
         workers.closeAll();
+        host.stopSingletons();
     }
 }

@@ -18,8 +18,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Closes the listeners and consumers that a stopped bundle left on the {@link NGridNode} service, which all bundles
- * share.
+ * Closes the listeners, consumers, singletons and locks that a stopped bundle left on the {@link NGridNode} service.
  */
 @Component(
         service = {},
@@ -51,9 +50,12 @@ public final class StoppedBundles implements SynchronousBundleListener {
                 continue;
             }
             if (event.getType() == BundleEvent.STOPPED) {
+                host.closeLocks(NodeServiceFactory.nameOf(bundle));
                 host.closeListeners(type -> bundle.equals(FrameworkUtil.getBundle(type)));
             } else if (event.getType() == BundleEvent.STOPPING && bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
+                host.beginStoppingSingletons();
                 host.workers().closeAll(); // concurrently, rather than one bundle at a time
+                host.stopSingletons();
             }
         }
     }

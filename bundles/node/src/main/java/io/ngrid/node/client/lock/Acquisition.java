@@ -1,0 +1,163 @@
+package io.ngrid.node.client.lock;
+
+import io.ngrid.api.NGridException;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OperationTimeoutException;
+import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.StorageFullException;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient.WriteResult;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.spi.FeatureLevel;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call that acquires a lock. All its attempts use the same holder ID, so an attempt with an unknown outcome can be
+ * repeated. Used once, by one thread.
+ */
+final class Acquisition {
+    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** How long to wait beyond the timeout of a call. Only a stuck event loop takes that long to complete it. */
+    private static final long GRACE_NANOS = 5 * Waits.SECOND;
+
+    private final LockRuntime runtime;
+    private final LockAction.Acquire action;
+    private final BooleanSupplier cancelled;
+    private final boolean interruptible;
+    private @Nullable CompletableFuture<WriteResult> call;
+
+    /** Whether the cluster may have granted the lock without the caller receiving it. */
+    private boolean uncertain;
+
+    /** The time that the last request was sent, on the lease clock. */
+    private long sentAt;
+
+    Acquisition(
+            LockRuntime runtime,
+            String lock,
+            String owner,
+            long leaseNanos,
+            BooleanSupplier cancelled,
+            boolean interruptible) {
+        this.runtime = runtime;
+        this.action = new LockAction.Acquire(lock, UUID.randomUUID(), owner, leaseNanos);
+        this.cancelled = cancelled;
+        this.interruptible = interruptible;
+    }
+
+    /** Returns null if the lock has another holder at the end of the wait. */
+    @Nullable
+    RenewedLock run(long waitNanos) throws InterruptedException {
+        try {
+            return repeat(Waits.deadline(waitNanos));
+        } catch (InterruptedException | RuntimeException | Error e) {
+            if (call != null) {
+                runtime.releases.abandon(action, call, uncertain);
+            }
+            throw e;
+        }
+    }
+
+    private @Nullable RenewedLock repeat(long deadline) throws InterruptedException {
+        for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(2 * pause, Waits.SECOND)) {
+            checkAllowed();
+            Result.Locked locked;
+            try {
+                locked = attempt();
+            } catch (Outage outage) {
+                if (deadline - System.nanoTime() <= 0) {
+                    throw outage.error;
+                }
+                TimeUnit.NANOSECONDS.sleep(Math.min(pause, deadline - System.nanoTime()));
+                continue;
+            }
+            if (locked.token() != 0) {
+                return new RenewedLock(runtime, action.lock(), locked.token(), action.leaseNanos(), sentAt);
+            } else if (deadline - System.nanoTime() <= 0) {
+                return null;
+            }
+            long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
+            runtime.waiters.await(action.lock(), remaining, pause, deadline, cancelled);
+        }
+    }
+
+    private void checkAllowed() throws InterruptedException {
+        if (interruptible && Thread.interrupted()) {
+            throw new InterruptedException("interrupted before lock " + action.lock() + " was acquired");
+        }
+        if (cancelled.getAsBoolean()) {
+            throw LockScope.closed(action.lock());
+        }
+        Failures.requireLevel(runtime.client, runtime.client.level(), FeatureLevel.LOCKS, "locks");
+    }
+
+    /** Repeats a grant that arrives late, as after an election, because the caller would lose it almost at once. */
+    private Result.Locked attempt() throws InterruptedException, Outage {
+        long deadline = Waits.deadline(runtime.timeoutNanos);
+        while (true) {
+            sentAt = runtime.leaseClock.getAsLong();
+            Result.Locked locked = Failures.expect(Result.Locked.class, write());
+            uncertain = locked.token() != 0;
+            if (!uncertain || runtime.leaseClock.getAsLong() - sentAt < action.leaseNanos() / 2) {
+                return locked;
+            } else if (deadline - System.nanoTime() <= 0) {
+                throw new Outage(new NotExecutedException("not executed: the cluster took more than half of the lease"
+                        + " to grant lock " + action.lock() + "; try again, or use a longer lease"));
+            }
+        }
+    }
+
+    private WriteResult write() throws InterruptedException, Outage {
+        boolean interrupted = !interruptible && Thread.interrupted();
+        CompletableFuture<WriteResult> sent = runtime.client.write(action, runtime.timeoutNanos);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        call = sent;
+        runtime.client.awaited(sent);
+        long nanos = runtime.timeoutNanos + GRACE_NANOS;
+        boolean done = interruptible
+                ? Waits.done(sent, nanos)
+                : Waits.until(Waits.deadline(nanos), left -> Waits.done(sent, left));
+        if (!done) {
+            throw new OperationTimeoutException("outcome unknown: this node's event loop did not complete the call in time");
+        }
+        try {
+            return sent.join();
+        } catch (CancellationException e) {
+            checkAllowed();
+            throw new NotExecutedException("not executed: interrupted while too many operations were pending", e);
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof NGridException error)) {
+                throw e;
+            }
+            error.fillInStackTrace(); // show the caller's stack, not the event loop's
+            uncertain |= error instanceof OutcomeUnknownException;
+            if (error instanceof NodeClosedException || error instanceof StorageFullException) {
+                throw error;
+            }
+            throw new Outage(error);
+        }
+    }
+
+    /** A failure that a caller who is willing to wait does not see, unlike a refusal by the state machine. */
+    private static final class Outage extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final NGridException error;
+
+        Outage(NGridException error) {
+            super(null, error, false, false);
+            this.error = error;
+        }
+    }
+}

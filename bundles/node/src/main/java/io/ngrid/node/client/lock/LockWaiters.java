@@ -1,0 +1,89 @@
+package io.ngrid.node.client.lock;
+
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.LockState;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets threads wait for a lock by watching the local replica, so that they write nothing while its holder renews it.
+ * The replica is only a hint for when to try again. Thread-safe.
+ */
+final class LockWaiters {
+    private final GridClient client;
+    private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+
+    private static final class Waiter {
+        final Thread thread = Thread.currentThread();
+        final String lock;
+        volatile @Nullable LockState seen;
+
+        Waiter(String lock) {
+            this.lock = lock;
+        }
+    }
+
+    LockWaiters(GridClient client) {
+        this.client = client;
+    }
+
+    /** Wakes the waiters whose lock has changed. Does not block. */
+    void changed(GridState state) {
+        for (Waiter waiter : waiters) {
+            if (!Objects.equals(state.locks().get(waiter.lock), waiter.seen)) {
+                LockSupport.unpark(waiter.thread);
+            }
+        }
+    }
+
+    /** Makes all waiters check whether they are cancelled. */
+    void wakeAll() {
+        waiters.forEach(waiter -> LockSupport.unpark(waiter.thread));
+    }
+
+    /**
+     * Waits until a lock is probably free.
+     *
+     * @param remainingNanos the rest of the holder's lease, according to the cluster
+     * @param pauseNanos how long to wait if the replica shows no holder: it may lag, or the lock may be free already
+     */
+    void await(String lock, long remainingNanos, long pauseNanos, long deadline, BooleanSupplier cancelled)
+            throws InterruptedException {
+        Waiter waiter = new Waiter(lock);
+        waiters.add(waiter);
+        try {
+            LockState seen = holder(lock);
+            long due = Waits.deadline(seen == null ? Math.min(remainingNanos, pauseNanos) : remainingNanos);
+            while (!cancelled.getAsBoolean()) {
+                waiter.seen = seen;
+                LockState current = holder(lock);
+                long now = System.nanoTime();
+                long nanos = Math.min(due - now, deadline - now);
+                if (Thread.interrupted()) {
+                    throw new InterruptedException("interrupted while waiting for lock " + lock);
+                } else if (deadline - now <= 0 || (current == null && seen != null)) {
+                    return;
+                } else if (current != null && !current.equals(seen)) {
+                    seen = current;
+                    due = now + current.leaseNanos();
+                } else if (nanos <= 0) {
+                    return;
+                } else {
+                    LockSupport.parkNanos(this, nanos);
+                }
+            }
+        } finally {
+            waiters.remove(waiter);
+        }
+    }
+
+    private @Nullable LockState holder(String lock) {
+        GridState state = client.state();
+        return state == null ? null : state.locks().get(lock);
+    }
+}

@@ -1,0 +1,113 @@
+package io.ngrid.node.client.lock;
+
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.GridClient.WriteResult;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.Result;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Releases locks in the background, and retries until the cluster answers or the node closes. Thread-safe. */
+final class Releases {
+    private final GridClient client;
+    private final long timeoutNanos;
+    private final ScheduledExecutorService sender;
+    private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
+
+    Releases(GridClient client, long timeoutNanos, ScheduledExecutorService sender) {
+        this.client = client;
+        this.timeoutNanos = timeoutNanos;
+        this.sender = sender;
+    }
+
+    Future<?> release(String lock, long token) {
+        CompletableFuture<Boolean> done = track();
+        send(new LockAction.Release(lock, token), 0, done);
+        return done;
+    }
+
+    /**
+     * Releases whatever an acquisition obtains after its caller has left.
+     *
+     * @param last the last attempt, which may still be pending
+     * @param uncertain whether an earlier attempt may have been granted
+     */
+    void abandon(LockAction.Acquire acquire, CompletableFuture<WriteResult> last, boolean uncertain) {
+        CompletableFuture<Boolean> done = track();
+        client.withdraw(last);
+        var unused = last.whenComplete((response, error) -> {
+            if (error == null && response.result() instanceof Result.Locked) {
+                answered(acquire, response, done);
+            } else if (uncertain || error instanceof OutcomeUnknownException) {
+                // Only the response to an acquisition reveals the token. This one is ordered after the earlier ones.
+                send(
+                        new LockAction.Acquire(
+                                acquire.lock(), acquire.holder(), acquire.owner(), LockAction.MIN_LEASE_NANOS),
+                        0,
+                        done);
+            } else {
+                done.complete(true);
+            }
+        });
+    }
+
+    private CompletableFuture<Boolean> track() {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        pending.add(done);
+        var unused = done.thenRun(() -> pending.remove(done));
+        if (sender.isShutdown()) {
+            done.complete(false);
+        }
+        return done;
+    }
+
+    private void send(LockAction action, long delayNanos, CompletableFuture<Boolean> done) {
+        Runnable write = () -> {
+            var unused = client.write(action, timeoutNanos).whenComplete((response, error) -> {
+                if (error == null) {
+                    answered(action, response, done);
+                } else if (isOutage(error)) {
+                    send(action, Waits.SECOND, done);
+                } else {
+                    done.complete(false);
+                }
+            });
+        };
+        var unused = sender.schedule(write, delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void answered(LockAction action, WriteResult response, CompletableFuture<Boolean> done) {
+        if (action instanceof LockAction.Acquire acquire
+                && response.result() instanceof Result.Locked locked
+                && locked.token() != 0) {
+            send(new LockAction.Release(acquire.lock(), locked.token()), 0, done);
+        } else {
+            done.complete(true);
+        }
+    }
+
+    private static boolean isOutage(@Nullable Throwable error) {
+        return error instanceof OutcomeUnknownException
+                || (error instanceof NotExecutedException && !(error instanceof NodeClosedException));
+    }
+
+    /** Waits for the pending releases, and then gives them up. Returns how many locks are left to expire. */
+    int finish(long deadline) {
+        int unfinished = 0;
+        for (CompletableFuture<?> release : Set.copyOf(pending)) {
+            if (!Waits.until(deadline, nanos -> Waits.done(release, nanos))) {
+                release.cancel(false);
+                unfinished++;
+            }
+        }
+        return unfinished;
+    }
+}
