@@ -50,8 +50,8 @@ public final class StoppedBundles implements SynchronousBundleListener {
                 continue;
             }
             if (event.getType() == BundleEvent.STOPPED) {
-                host.closeLocks(NodeServiceFactory.nameOf(bundle));
                 host.closeListeners(type -> bundle.equals(FrameworkUtil.getBundle(type)));
+                host.closeLocks(NodeServiceFactory.nameOf(bundle));
             } else if (event.getType() == BundleEvent.STOPPING && bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
                 host.beginStoppingSingletons();
                 host.workers().closeAll(); // concurrently, rather than one bundle at a time

@@ -58,7 +58,7 @@ class NodeRunnerTest {
                         return registration(() -> refused.remove(reason));
                     }
                     assertThat((String[]) args[0]).containsExactly(NGridNode.class.getName(), NodeView.class.getName());
-                    NGridNode node = (NGridNode) args[1];
+                    NGridNode node = ((NodeServiceFactory) args[1]).node().withLocksOf("test [1]");
                     assertThat(node).isInstanceOf(NodeView.class);
                     properties = (Dictionary<?, ?>) args[2];
                     registered.add(node);

@@ -60,7 +60,7 @@ import java.util.function.Supplier;
  * versions                                    prints "versions OWN PEER=VERSION ..."; not in an old release
  * </pre>
  *
- * <p>Ledgers have the demo's format. {@link Level5Commands} has more commands.
+ * <p>Ledgers have the demo's format. {@link Level5Commands} and {@link LockCommands} have more commands.
  */
 public final class PlainNode {
     private static final String QUEUE = "orders";
@@ -204,6 +204,7 @@ public final class PlainNode {
             case "stops" -> print("stops " + stops.get());
             case "cpu" -> print(cpu());
             case "level" -> print("level " + figure("featureLevel"));
+            case "fence", "singleton", "withdraw", "chain" -> LockCommands.run(node, command);
             default -> Level5Commands.run(node, work, command);
         }
     }

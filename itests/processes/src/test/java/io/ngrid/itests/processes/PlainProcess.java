@@ -104,6 +104,16 @@ final class PlainProcess {
         }
     }
 
+    /** Returns the lines with this prefix, without it. */
+    List<String> all(String prefix) {
+        synchronized (output) {
+            return output.stream()
+                    .filter(line -> line.startsWith(prefix))
+                    .map(line -> line.substring(prefix.length()))
+                    .toList();
+        }
+    }
+
     State state() {
         String[] words = last("state ").split(" ", 5);
         return words.length < 4 ? State.NONE : new State(words[1], words[2], Long.parseLong(words[3]));

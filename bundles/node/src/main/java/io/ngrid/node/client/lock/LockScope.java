@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -135,7 +136,15 @@ public final class LockScope {
         private Optional<HeldLock> acquire(long waitNanos, boolean interruptible) throws InterruptedException {
             String owner = owner("thread " + Thread.currentThread().getName());
             Acquisition acquisition = new Acquisition(runtime, name, owner, leaseNanos, () -> locksClosed, interruptible);
-            return Optional.ofNullable(acquisition.run(waitNanos)).map(LockScope.this::adopt);
+            if (locksClosed) {
+                throw closed(name);
+            }
+            CompletableFuture<Boolean> ended = runtime.releases.track(); // a closing node must release a late grant
+            try {
+                return Optional.ofNullable(acquisition.run(waitNanos)).map(LockScope.this::adopt);
+            } finally {
+                ended.complete(true);
+            }
         }
 
         @Override

@@ -14,6 +14,7 @@ final class LossCallback {
     private final String lock;
     private final ListenerThread thread;
     private final CountDownLatch returned = new CountDownLatch(1);
+    private boolean cancelled;
 
     LossCallback(ListenerThreads threads, String lock, Runnable callback) {
         this.lock = lock;
@@ -29,7 +30,10 @@ final class LossCallback {
         }
     }
 
-    void start() {
+    synchronized void start() {
+        if (cancelled) {
+            return;
+        }
         thread.signal();
         try {
             thread.start();
@@ -43,6 +47,10 @@ final class LossCallback {
     }
 
     void cancel() {
+        synchronized (this) {
+            cancelled = true;
+        }
+        returned.countDown();
         thread.close();
     }
 }

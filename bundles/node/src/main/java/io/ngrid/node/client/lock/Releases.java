@@ -59,7 +59,8 @@ final class Releases {
         });
     }
 
-    private CompletableFuture<Boolean> track() {
+    /** Returns a future for which {@link #finish} waits. */
+    CompletableFuture<Boolean> track() {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         pending.add(done);
         var unused = done.thenRun(() -> pending.remove(done));
@@ -102,10 +103,13 @@ final class Releases {
     /** Waits for the pending releases, and then gives them up. Returns how many locks are left to expire. */
     int finish(long deadline) {
         int unfinished = 0;
-        for (CompletableFuture<?> release : Set.copyOf(pending)) {
-            if (!Waits.until(deadline, nanos -> Waits.done(release, nanos))) {
-                release.cancel(false);
-                unfinished++;
+        while (!pending.isEmpty()) { // an acquisition may add a release as it ends
+            for (CompletableFuture<?> release : Set.copyOf(pending)) {
+                if (!Waits.until(deadline, nanos -> Waits.done(release, nanos))) {
+                    release.cancel(false);
+                    unfinished++;
+                }
+                pending.remove(release);
             }
         }
         return unfinished;

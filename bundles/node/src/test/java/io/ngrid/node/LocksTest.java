@@ -1,0 +1,343 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DistributedLock;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.OperationTimeoutException;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.ListenerHost;
+import io.ngrid.node.client.lock.NodeLocks;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.state.lock.LockState;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Timeouts;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Locks on real nodes. With the longest lease, a lock that becomes free has been released, and has not expired. */
+@Timeout(300)
+class LocksTest {
+    private static final Duration LONG = DistributedLock.MAX_LEASE;
+
+    @TempDir
+    Path directory;
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    @AfterEach
+    void close() throws Exception {
+        for (int i = opened.size() - 1; i >= 0; i--) {
+            opened.get(i).close();
+        }
+    }
+
+    private TestCluster cluster(int size) {
+        TestCluster cluster = new TestCluster(directory, size).start();
+        opened.add(cluster);
+        await().atMost(Timeouts.HANG).until(() -> cluster.all().stream().allMatch(NGridNode::canServe));
+        return cluster;
+    }
+
+    private static @Nullable LockState holder(NGridNode node, String lock) {
+        return ((NodeHandle) node).applied().locks().get(lock);
+    }
+
+    /** Returns once the thread waits for the lock to become free. */
+    private static <T> FutureTask<T> waiting(Callable<T> call, List<Thread> threads) {
+        FutureTask<T> task = new FutureTask<>(call);
+        Thread thread = new Thread(task);
+        threads.add(thread);
+        thread.start();
+        await().atMost(Timeouts.HANG)
+                .until(() -> String.valueOf(LockSupport.getBlocker(thread)).contains("LockWaiters"));
+        return task;
+    }
+
+    @Test
+    void hasOneHolderAndFencesFormerOnes() throws Exception {
+        NGridNode node = cluster(1).node(1);
+        DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
+        DistributedLock lock = node.lock("a", LONG);
+        HeldLock first = lock.acquire();
+        assertThat(lock.tryAcquire()).isEmpty();
+        assertThat(lock.tryAcquire(Duration.ofMillis(30))).isEmpty();
+        assertThat(node.lock("b", LONG).tryAcquire()).isPresent();
+        assertThat(node.atomically(first.holding(), map.putting("k", "first"))).isEqualTo(AtomicResult.DONE);
+
+        first.close();
+        HeldLock second = lock.tryAcquire().orElseThrow();
+        first.close();
+
+        assertThat(first.isHeld()).isFalse();
+        assertThat(second.token()).isGreaterThan(first.token());
+        assertThat(node.atomically(first.holding(), map.putting("k", "late")).status())
+                .isEqualTo(AtomicResult.Status.LOCK_LOST);
+        assertThat(node.atomically(second.holding(), map.expecting("other", 0))).isEqualTo(AtomicResult.DONE);
+        assertThat(map.get("k")).isEqualTo("first");
+    }
+
+    @Test
+    void refusesInvalidNamesAndLeases() {
+        NGridNode node = cluster(1).node(1);
+        assertThatThrownBy(() -> node.lock("a b")).isInstanceOf(ConfigurationException.class);
+        assertThatThrownBy(() -> node.lock("a", Duration.ofMillis(999))).hasMessageContaining("1 s to 1 h");
+        assertThatThrownBy(() -> node.lock("a", LONG.plusNanos(1))).hasMessageContaining("1 s to 1 h");
+        assertThat(DistributedLock.MIN_LEASE.toNanos()).isEqualTo(LockAction.MIN_LEASE_NANOS);
+        assertThat(DistributedLock.MAX_LEASE.toNanos()).isEqualTo(LockAction.MAX_LEASE_NANOS);
+    }
+
+    @Test
+    void contendersOnAllNodesTakeTurnsWithRisingTokens() throws Exception {
+        List<Long> tokens = new CopyOnWriteArrayList<>();
+        AtomicInteger inside = new AtomicInteger();
+        List<FutureTask<Boolean>> contenders = new ArrayList<>();
+        for (NGridNode node : cluster(3).all()) {
+            for (int i = 0; i < 2; i++) {
+                FutureTask<Boolean> task = new FutureTask<>(() -> {
+                    for (int turn = 0; turn < 10; turn++) {
+                        try (HeldLock held = node.lock("a", LONG).acquire()) {
+                            assertThat(inside.incrementAndGet()).isOne();
+                            assertThat(node.atomically(held.holding())).isEqualTo(AtomicResult.DONE);
+                            tokens.add(held.token());
+                            inside.decrementAndGet();
+                        }
+                    }
+                    return true;
+                });
+                contenders.add(task);
+                new Thread(task).start();
+            }
+        }
+        for (FutureTask<Boolean> contender : contenders) {
+            contender.get();
+        }
+        assertThat(tokens).hasSize(60).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aHolderSurvivesALeaderChangeAndIsNotifiedBeforeItsNodeReleases() throws Exception {
+        TestCluster cluster = cluster(3);
+        HeldLock held = cluster.node(1).lock("a", LONG).acquire();
+        FutureTask<HeldLock> next = waiting(() -> cluster.node(2).lock("a", LONG).acquire(), new ArrayList<>());
+        FutureTask<HeldLock> local = waiting(() -> cluster.node(1).lock("a", LONG).acquire(), new ArrayList<>());
+        CompletableFuture<Boolean> notified = new CompletableFuture<>();
+        held.onLost(() -> notified.complete(!held.isHeld() && !next.isDone()));
+
+        ((NodeView) cluster.node(3)).transferLeadership(cluster.node(2).id());
+        assertThat(cluster.node(1).atomically(held.holding())).isEqualTo(AtomicResult.DONE);
+        assertThat(notified).isNotDone();
+        cluster.node(1).close();
+
+        assertThat(notified).isCompletedWithValue(true);
+        assertThat(next.get().token()).isGreaterThan(held.token());
+        assertThatThrownBy(local::get).hasCauseInstanceOf(NodeClosedException.class);
+    }
+
+    @Test
+    void aHolderThatIsCutOffIsNotified() throws Exception {
+        TestCluster cluster = cluster(3);
+        HeldLock held = cluster.node(1).lock("a", Duration.ofSeconds(2)).acquire();
+        CompletableFuture<Boolean> heldAtLoss = new CompletableFuture<>();
+        held.onLost(() -> heldAtLoss.complete(held.isHeld()));
+
+        cluster.node(2).close();
+        cluster.node(3).close();
+
+        assertThat(heldAtLoss.get()).isFalse();
+        CompletableFuture<Boolean> late = new CompletableFuture<>();
+        held.onLost(() -> late.complete(true));
+        assertThat(late.get()).isTrue();
+    }
+
+    @Test
+    void aStoppedBundleLosesOnlyItsOwnLocks() throws Exception {
+        NGridNode node = cluster(1).node(1);
+        ListenerHost host = (ListenerHost) node;
+        NGridNode shop = host.withLocksOf("shop [7]");
+        HeldLock own = shop.lock("a", LONG).acquire();
+        HeldLock other = host.withLocksOf("other [8]").lock("b", LONG).acquire();
+        FutureTask<HeldLock> waiter = waiting(() -> shop.lock("b", LONG).acquire(), new ArrayList<>());
+        assertThat(Objects.requireNonNull(holder(node, "a")).owner()).startsWith("shop [7] thread ");
+
+        host.closeLocks("shop [7]");
+
+        assertThat(own.isHeld()).isFalse();
+        assertThat(other.isHeld()).isTrue();
+        assertThatThrownBy(waiter::get).hasCauseInstanceOf(NodeClosedException.class);
+        assertThat(host.withLocksOf("shop [7]").lock("a", LONG).acquire().isHeld()).isTrue();
+    }
+
+    @Test
+    void anInterruptEndsAWaitButNotASingleAttempt() throws Exception {
+        DistributedLock lock = cluster(1).node(1).lock("a", LONG);
+        Thread.currentThread().interrupt();
+        assertThat(lock.tryAcquire()).isPresent();
+        assertThatThrownBy(lock::acquire).isInstanceOf(InterruptedException.class);
+
+        List<Thread> threads = new ArrayList<>();
+        FutureTask<HeldLock> waiter = waiting(lock::acquire, threads);
+        threads.get(0).interrupt();
+        assertThatThrownBy(waiter::get).hasCauseInstanceOf(InterruptedException.class);
+    }
+
+    private interface Writes
+            extends BiFunction<Action, Supplier<CompletableFuture<?>>, CompletableFuture<?>> {}
+
+    /** Locks on a real node, whose writes pass through the test. */
+    private NodeLocks intercepted(NGridNode node, LongSupplier clock, Writes writes) {
+        NodeParts parts = ((NodeHandle) node).parts;
+        GridClient client = (GridClient) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {GridClient.class},
+                (proxy, method, args) -> method.getName().equals("write")
+                        ? writes.apply((Action) args[0], () -> parts.client.write((Action) args[0], parts.timeoutNanos))
+                        : method.invoke(parts.client, args));
+        NodeLocks locks = new NodeLocks(node.id(), client, parts.timeoutNanos, parts.listenerThreads, clock);
+        parts.engine.watch().onLocksChanged(locks::changed);
+        opened.add(locks::close);
+        return locks;
+    }
+
+    private static CompletableFuture<?> withUnknownOutcome(Supplier<CompletableFuture<?>> write) {
+        write.get().join();
+        return CompletableFuture.failedFuture(new OperationTimeoutException("outcome unknown: response dropped"));
+    }
+
+    @Test
+    void anUnknownOutcomeLeavesNoLockHeld() throws Exception {
+        NGridNode node = cluster(1).node(1);
+        AtomicInteger drops = new AtomicInteger(1);
+        DistributedLock lock = intercepted(
+                        node,
+                        System::nanoTime,
+                        (action, write) -> drops.getAndDecrement() > 0 ? withUnknownOutcome(write) : write.get())
+                .scope("")
+                .lock("a", LONG);
+
+        assertThatThrownBy(lock::tryAcquire).isInstanceOf(OperationTimeoutException.class);
+        await().atMost(Timeouts.HANG).until(() -> holder(node, "a") == null);
+
+        drops.set(1);
+        assertThat(node.atomically(lock.acquire().holding())).isEqualTo(AtomicResult.DONE);
+    }
+
+    @Test
+    void aGrantThatArrivesAfterAnInterruptIsReleased() {
+        NGridNode node = cluster(1).node(1);
+        CompletableFuture<Boolean> deliver = new CompletableFuture<>();
+        DistributedLock lock = intercepted(node, System::nanoTime, (action, write) -> {
+                    if (!(action instanceof LockAction.Acquire)) {
+                        return write.get();
+                    }
+                    Object response = write.get().join();
+                    Thread.currentThread().interrupt();
+                    return deliver.thenApply(now -> response);
+                })
+                .scope("")
+                .lock("a", LONG);
+
+        assertThatThrownBy(lock::acquire).isInstanceOf(InterruptedException.class);
+        assertThat(node.lock("a").tryAcquire()).isEmpty();
+        deliver.complete(true);
+
+        await().atMost(Timeouts.HANG).until(() -> holder(node, "a") == null);
+    }
+
+    @Test
+    void aFailedReleaseIsRepeated() throws Exception {
+        NGridNode node = cluster(1).node(1);
+        AtomicBoolean fail = new AtomicBoolean();
+        HeldLock held = intercepted(node, System::nanoTime, (action, write) -> fail.getAndSet(false)
+                        ? CompletableFuture.failedFuture(new OperationTimeoutException("outcome unknown"))
+                        : write.get())
+                .scope("")
+                .lock("a", LONG)
+                .acquire();
+
+        fail.set(true);
+        held.close();
+
+        assertThat(node.lock("a").tryAcquire()).isPresent();
+    }
+
+    @Test
+    void isHeldDependsOnNoThread() throws Exception {
+        AtomicLong clock = new AtomicLong();
+        HeldLock held = intercepted(cluster(1).node(1), clock::get, (action, write) -> write.get())
+                .scope("")
+                .lock("a", LONG)
+                .acquire();
+
+        clock.set(Duration.ofMinutes(48).toNanos() - 1);
+        assertThat(held.isHeld()).isTrue();
+        clock.incrementAndGet();
+        assertThat(held.isHeld()).isFalse();
+    }
+
+    @Test
+    void renewsWhileAnotherLossCallbackBlocksAndAWaiterWritesNothing() throws Exception {
+        NGridNode node = cluster(1).node(1);
+        List<Action> sent = new CopyOnWriteArrayList<>();
+        // A stopped clock, so that a slow machine does not end the leases here.
+        NodeLocks locks = intercepted(node, () -> 0, (action, write) -> {
+            sent.add(action);
+            return action instanceof LockAction.Renew renew
+                    ? ((NodeHandle) node).parts.client.write(
+                            new LockAction.Renew(renew.lock(), renew.token(), LONG.toNanos()), Timeouts.HANG.toNanos())
+                    : action instanceof LockAction.Acquire acquire
+                            ? ((NodeHandle) node).parts.client.write(
+                                    new LockAction.Acquire(acquire.lock(), acquire.holder(), "", LONG.toNanos()),
+                                    Timeouts.HANG.toNanos())
+                            : write.get();
+        });
+        HeldLock revoked = locks.scope("").lock("revoked", DistributedLock.MIN_LEASE).acquire();
+        HeldLock held = locks.scope("").lock("a", DistributedLock.MIN_LEASE).acquire();
+        CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+        CompletableFuture<Boolean> unblock = new CompletableFuture<>();
+        revoked.onLost(() -> {
+            blocked.complete(true);
+            unblock.join();
+        });
+        FutureTask<HeldLock> waiter = waiting(() -> locks.scope("").lock("a", LONG).acquire(), new ArrayList<>());
+
+        ((NodeHandle) node).parts.client.write(new LockAction.Release("revoked", revoked.token()), Timeouts.HANG.toNanos()).join();
+        blocked.get();
+        sent.clear();
+        await().atMost(Timeouts.HANG).until(() -> sent.size() >= 7);
+
+        assertThat(sent).allMatch(action -> action instanceof LockAction.Renew renew && renew.lock().equals("a"));
+        unblock.complete(true);
+        held.close();
+        assertThat(waiter.get().isHeld()).isTrue();
+    }
+}

@@ -1,0 +1,182 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.ClusterSingleton;
+import io.ngrid.api.DistributedLock;
+import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.SingletonRegistration;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Timeouts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Singletons on real nodes. With the longest lease, a singleton that moves has been released, and has not expired. */
+@Timeout(300)
+class SingletonsTest {
+    private static final Duration LONG = DistributedLock.MAX_LEASE;
+
+    @TempDir
+    Path directory;
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private final class Instance implements ClusterSingleton {
+        final String name;
+        final BlockingQueue<HeldLock> starts = new LinkedBlockingQueue<>();
+        volatile Step onStart = () -> {};
+        volatile Step onStop = () -> {};
+
+        Instance(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public void start(HeldLock lock) throws Exception {
+            events.add("start " + name);
+            starts.add(lock);
+            onStart.run();
+        }
+
+        @Override
+        public void stop() throws Exception {
+            onStop.run();
+            events.add("stop " + name);
+        }
+    }
+
+    private TestCluster cluster(int size) {
+        TestCluster cluster = new TestCluster(directory, size).start();
+        await().atMost(Timeouts.HANG).until(() -> cluster.all().stream().allMatch(NGridNode::canServe));
+        return cluster;
+    }
+
+    @Test
+    void staysThroughALeaderChangeAndMovesAfterItHasStopped() throws Exception {
+        try (TestCluster cluster = cluster(3)) {
+            Instance a = new Instance("a");
+            Instance b = new Instance("b");
+            Instance c = new Instance("c");
+            SingletonRegistration first = cluster.node(2).singleton("job", LONG, a);
+            HeldLock ofA = a.starts.take();
+            cluster.node(1).singleton("job", LONG, b);
+            ((NodeView) cluster.node(3)).transferLeadership(cluster.node(2).id());
+
+            a.onStop = () -> events.add("write " + cluster.node(2).atomically(ofA.holding()).status());
+            first.close();
+            HeldLock ofB = b.starts.take();
+            cluster.node(3).singleton("job", LONG, c);
+            b.onStop = () -> events.add("write " + cluster.node(1).atomically(ofB.holding()).status());
+            cluster.node(1).close();
+            HeldLock ofC = c.starts.take();
+
+            String done = "write " + AtomicResult.DONE.status();
+            assertThat(events).containsExactly("start a", done, "stop a", "start b", done, "stop b", "start c");
+            assertThat(List.of(ofA.token(), ofB.token(), ofC.token())).isSorted().doesNotHaveDuplicates();
+            assertThatThrownBy(() -> cluster.node(1).singleton("job", b)).isInstanceOf(NodeClosedException.class);
+        }
+    }
+
+    @Test
+    void aFailedStartIsStoppedAndLetsAnotherInstanceTry() throws Exception {
+        try (TestCluster cluster = cluster(1)) {
+            Instance failing = new Instance("failing");
+            Instance healthy = new Instance("healthy");
+            failing.onStart = () -> {
+                throw new AssertionError("cannot start");
+            };
+            cluster.node(1).singleton("job", LONG, failing);
+            failing.starts.take();
+            SingletonRegistration second = cluster.node(1).singleton("job", LONG, healthy);
+            healthy.starts.take();
+            assertThat(events).endsWith("start failing", "stop failing", "start healthy");
+
+            failing.onStart = () -> {};
+            failing.starts.clear();
+            second.close();
+            assertThat(failing.starts.take().isHeld()).isTrue();
+        }
+    }
+
+    @Test
+    void closingItsLockRestartsItWithAHigherToken() throws Exception {
+        try (TestCluster cluster = cluster(1)) {
+            Instance a = new Instance("a");
+            cluster.node(1).singleton("job", LONG, a);
+            HeldLock first = a.starts.take();
+            a.onStop = () -> events.add("held " + first.isHeld());
+
+            first.close();
+
+            assertThat(a.starts.take().token()).isGreaterThan(first.token());
+            assertThat(events).containsExactly("start a", "held true", "stop a", "start a");
+        }
+    }
+
+    @Test
+    void aBlockedStartIsInterruptedAndStopped() throws Exception {
+        try (TestCluster cluster = cluster(1)) {
+            Instance a = new Instance("a");
+            a.onStart = new CountDownLatch(1)::await;
+            a.onStop = () -> events.add("interrupted " + Thread.currentThread().isInterrupted());
+            SingletonRegistration registration = cluster.node(1).singleton("job", LONG, a);
+            a.starts.take();
+
+            registration.close();
+
+            cluster.node(1).lock("job").acquire().close();
+            assertThat(events).containsExactly("start a", "interrupted false", "stop a");
+        }
+    }
+
+    @Test
+    void aHungStopKeepsTheLockButNotItsCaller() throws Exception {
+        try (TestCluster cluster = cluster(1)) {
+            CompletableFuture<Boolean> finish = new CompletableFuture<>();
+            Instance a = new Instance("a");
+            a.onStop = finish::join;
+            SingletonRegistration registration = cluster.node(1).singleton("job", LONG, a);
+            a.starts.take();
+
+            registration.close();
+
+            assertThat(cluster.node(1).lock("job").tryAcquire()).isEmpty();
+            finish.complete(true);
+            cluster.node(1).lock("job").acquire().close();
+            assertThat(events).containsExactly("start a", "stop a");
+        }
+    }
+
+    @Test
+    void stopsWhenItsNodeIsCutOff() throws Exception {
+        try (TestCluster cluster = cluster(3)) {
+            Instance a = new Instance("a");
+            cluster.node(1).singleton("job", Duration.ofSeconds(2), a);
+            HeldLock lock = a.starts.take();
+
+            cluster.node(2).close();
+            cluster.node(3).close();
+
+            await().atMost(Timeouts.HANG).until(() -> events.get(events.size() - 1).equals("stop a"));
+            assertThat(lock.isHeld()).isFalse();
+        }
+    }
+}

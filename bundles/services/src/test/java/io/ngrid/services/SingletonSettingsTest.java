@@ -1,0 +1,32 @@
+package io.ngrid.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.ConfigurationException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SingletonSettingsTest {
+    @Test
+    void readsTheNameAndTheLease() {
+        assertThat(SingletonSettings.of(Map.of("ngrid.singleton", "job", "component.id", 7L), "Job"))
+                .isEqualTo(new SingletonSettings("job", Duration.ofSeconds(15)));
+        assertThat(SingletonSettings.of(Map.of("ngrid.singleton", "job", "ngrid.lease", "1h"), "Job"))
+                .isEqualTo(new SingletonSettings("job", Duration.ofHours(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ngrid.lease,999ms", "ngrid.lease,61m", "ngrid.singleton,a b", "ngrid.laese,5s"})
+    void namesTheServiceAndTheInvalidProperty(String key, String value) {
+        Map<String, String> properties = new HashMap<>(Map.of("ngrid.singleton", "job"));
+        properties.put(key, value);
+        assertThatThrownBy(() -> SingletonSettings.of(properties, "Job of bundle shop"))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("Job of bundle shop", key);
+    }
+}
