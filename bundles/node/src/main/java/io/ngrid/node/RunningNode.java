@@ -14,6 +14,8 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.storage.StorageReport;
@@ -21,6 +23,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
@@ -149,6 +152,38 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     @Override
     public String importLines(Path file, boolean append, Consumer<String> progress) {
         return parts.backups.importLines(file, append, progress);
+    }
+
+    @Override
+    public long raiseTokens(long floor) {
+        return parts.definitions.raiseTokens(floor);
+    }
+
+    @Override
+    public List<LockView> locks() {
+        GridState last = applied();
+        if (last.locks().byName().isEmpty()) {
+            return List.of();
+        }
+        // Locks expire without an entry, so the time of the last entry may be long past.
+        Long logTime = getOrNull(parts.engine.operations().logTime(), System.nanoTime());
+        GridState state = logTime == null ? last : last.at(logTime);
+        return state.locks()
+                .byName()
+                .toJavaStream()
+                .filter(entry -> state.isHeld(entry._2()))
+                .map(entry -> view(entry._1(), entry._2(), state.time()))
+                .toList();
+    }
+
+    private static LockView view(String name, LockState lock, long logTime) {
+        return new LockView(
+                name,
+                lock.token(),
+                lock.node(),
+                lock.owner(),
+                TimeUnit.NANOSECONDS.toMillis(lock.leaseNanos()),
+                TimeUnit.NANOSECONDS.toMillis(Math.max(0, lock.deadline() - logTime)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicResult;
@@ -19,6 +20,7 @@ import io.ngrid.node.client.lock.NodeLocks;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.state.lock.LockState;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -104,6 +107,22 @@ class LocksTest {
                 .isEqualTo(AtomicResult.Status.LOCK_LOST);
         assertThat(node.atomically(second.holding(), map.expecting("other", 0))).isEqualTo(AtomicResult.DONE);
         assertThat(map.get("k")).isEqualTo("first");
+    }
+
+    @Test
+    void operatorsSeeHeldLocksAndCanRaiseTheTokens() throws Exception {
+        NGridNode node = cluster(1).node(1);
+        NodeView view = (NodeView) node;
+        assertThat(view.raiseTokens(500)).isEqualTo(500);
+        HeldLock held = node.lock("a", LONG).acquire();
+        Action unrenewed = new LockAction.Acquire("expiring", UUID.randomUUID(), "", LockAction.MIN_LEASE_NANOS);
+        ((NodeHandle) node).parts.client.write(unrenewed, Timeouts.HANG.toNanos()).join();
+
+        assertThat(held.token()).isEqualTo(501);
+        await().atMost(Timeouts.HANG)
+                .untilAsserted(() -> assertThat(view.locks())
+                        .extracting(LockView::name, LockView::token, LockView::node)
+                        .containsExactly(tuple("a", 501L, "node-1")));
     }
 
     @Test

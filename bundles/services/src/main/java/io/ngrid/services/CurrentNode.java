@@ -40,6 +40,7 @@ final class CurrentNode implements AutoCloseable {
     private final ScheduledThreadPoolExecutor timer;
     private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
     private final Workers<CallTarget> workers = new Workers<>();
+    private final CodecRegistry codecs = new CodecRegistry();
     private volatile @Nullable NGridNode node;
     private volatile long operationTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
     private volatile boolean closed;
@@ -68,6 +69,11 @@ final class CurrentNode implements AutoCloseable {
     /** The consumers of all queue services. Each is owned by the per-bundle view of its queue. */
     Workers<CallTarget> workers() {
         return workers;
+    }
+
+    /** The codecs that bundles have registered. */
+    CodecRegistry codecs() {
+        return codecs;
     }
 
     void bind(NGridNode newNode, @Nullable Duration operationTimeout) {
@@ -218,6 +224,7 @@ final class CurrentNode implements AutoCloseable {
     /** Fails all waiting calls. */
     @Override
     public void close() {
+        codecs.close();
         TreeMap<Long, AsyncCall> remaining;
         lock.lock();
         try {

@@ -72,6 +72,10 @@ public final class GridServices {
         return queues;
     }
 
+    CodecRegistry codecs() {
+        return nodes.codecs();
+    }
+
     GridObjects<MapSettings> maps() {
         return maps;
     }

@@ -36,7 +36,7 @@ final class LockRuntime {
         this.timeoutNanos = timeoutNanos;
         this.listenerThreads = listenerThreads;
         this.leaseClock = leaseClock;
-        this.waiters = new LockWaiters(client);
+        this.waiters = new LockWaiters();
         this.sender = executor("lock-sender");
         this.timer = executor("lock-timer");
         this.releases = new Releases(client, timeoutNanos, sender);

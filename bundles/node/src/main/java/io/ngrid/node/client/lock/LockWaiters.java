@@ -1,8 +1,7 @@
 package io.ngrid.node.client.lock;
 
-import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
+import io.ngrid.node.state.lock.Locks;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The replica is only a hint for when to try again. Thread-safe.
  */
 final class LockWaiters {
-    private final GridClient client;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+    private volatile Locks replica = Locks.NONE;
 
     private static final class Waiter {
         final Thread thread = Thread.currentThread();
@@ -28,14 +27,11 @@ final class LockWaiters {
         }
     }
 
-    LockWaiters(GridClient client) {
-        this.client = client;
-    }
-
     /** Wakes the waiters whose lock has changed. Does not block. */
-    void changed(GridState state) {
+    void changed(Locks locks) {
+        replica = locks;
         for (Waiter waiter : waiters) {
-            if (!Objects.equals(state.locks().get(waiter.lock), waiter.seen)) {
+            if (!Objects.equals(locks.get(waiter.lock), waiter.seen)) {
                 LockSupport.unpark(waiter.thread);
             }
         }
@@ -57,11 +53,11 @@ final class LockWaiters {
         Waiter waiter = new Waiter(lock);
         waiters.add(waiter);
         try {
-            LockState seen = holder(lock);
+            LockState seen = replica.get(lock);
             long due = Waits.deadline(seen == null ? Math.min(remainingNanos, pauseNanos) : remainingNanos);
             while (!cancelled.getAsBoolean()) {
                 waiter.seen = seen;
-                LockState current = holder(lock);
+                LockState current = replica.get(lock);
                 long now = System.nanoTime();
                 long nanos = Math.min(due - now, deadline - now);
                 if (Thread.interrupted()) {
@@ -80,10 +76,5 @@ final class LockWaiters {
         } finally {
             waiters.remove(waiter);
         }
-    }
-
-    private @Nullable LockState holder(String lock) {
-        GridState state = client.state();
-        return state == null ? null : state.locks().get(lock);
     }
 }

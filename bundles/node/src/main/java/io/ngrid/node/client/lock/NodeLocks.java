@@ -37,7 +37,7 @@ public final class NodeLocks {
 
     /** Reports a state in which locks have changed. Does not block. */
     public void changed(GridState state) {
-        runtime.waiters.changed(state);
+        runtime.waiters.changed(state.locks());
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ public final class MapWatch {
     // Guarded by this, including the fields of the subscriptions.
     private final List<Subscription> subscriptions = new ArrayList<>();
     private GridState latest = GridState.EMPTY;
+    private Consumer<GridState> lockWatcher = state -> {};
     private boolean replaying;
     private boolean closed;
 
@@ -113,7 +115,16 @@ public final class MapWatch {
         }
     }
 
+    /** Sets the observer of changes to locks. It runs on the applying lane, so it must not block. */
+    public synchronized void onLocksChanged(Consumer<GridState> watcher) {
+        lockWatcher = watcher;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than a needless notification
     private void publish(GridState state) {
+        if (state.locks() != latest.locks()) {
+            lockWatcher.accept(state);
+        }
         boolean otherCluster = !clusterOf(state).equals(clusterOf(latest));
         latest = state;
         if (otherCluster) {
