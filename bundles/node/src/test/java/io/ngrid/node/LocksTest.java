@@ -116,7 +116,11 @@ class LocksTest {
         assertThat(view.raiseTokens(500)).isEqualTo(500);
         HeldLock held = node.lock("a", LONG).acquire();
         Action unrenewed = new LockAction.Acquire("expiring", UUID.randomUUID(), "", LockAction.MIN_LEASE_NANOS);
-        ((NodeHandle) node).parts.client.write(unrenewed, Timeouts.HANG.toNanos()).join();
+        ((NodeHandle) node)
+                .parts
+                .client
+                .write(unrenewed, Timeouts.HANG.toNanos())
+                .join();
 
         assertThat(held.token()).isEqualTo(501);
         await().atMost(Timeouts.HANG)
@@ -167,8 +171,10 @@ class LocksTest {
     void aHolderSurvivesALeaderChangeAndIsNotifiedBeforeItsNodeReleases() throws Exception {
         TestCluster cluster = cluster(3);
         HeldLock held = cluster.node(1).lock("a", LONG).acquire();
-        FutureTask<HeldLock> next = waiting(() -> cluster.node(2).lock("a", LONG).acquire(), new ArrayList<>());
-        FutureTask<HeldLock> local = waiting(() -> cluster.node(1).lock("a", LONG).acquire(), new ArrayList<>());
+        FutureTask<HeldLock> next =
+                waiting(() -> cluster.node(2).lock("a", LONG).acquire(), new ArrayList<>());
+        FutureTask<HeldLock> local =
+                waiting(() -> cluster.node(1).lock("a", LONG).acquire(), new ArrayList<>());
         CompletableFuture<Boolean> notified = new CompletableFuture<>();
         held.onLost(() -> notified.complete(!held.isHeld() && !next.isDone()));
 
@@ -213,7 +219,8 @@ class LocksTest {
         assertThat(own.isHeld()).isFalse();
         assertThat(other.isHeld()).isTrue();
         assertThatThrownBy(waiter::get).hasCauseInstanceOf(NodeClosedException.class);
-        assertThat(host.withLocksOf("shop [7]").lock("a", LONG).acquire().isHeld()).isTrue();
+        assertThat(host.withLocksOf("shop [7]").lock("a", LONG).acquire().isHeld())
+                .isTrue();
     }
 
     @Test
@@ -229,8 +236,7 @@ class LocksTest {
         assertThatThrownBy(waiter::get).hasCauseInstanceOf(InterruptedException.class);
     }
 
-    private interface Writes
-            extends BiFunction<Action, Supplier<CompletableFuture<?>>, CompletableFuture<?>> {}
+    private interface Writes extends BiFunction<Action, Supplier<CompletableFuture<?>>, CompletableFuture<?>> {}
 
     /** Locks on a real node, whose writes pass through the test. */
     private NodeLocks intercepted(NGridNode node, LongSupplier clock, Writes writes) {
@@ -296,9 +302,12 @@ class LocksTest {
     void aFailedReleaseIsRepeated() throws Exception {
         NGridNode node = cluster(1).node(1);
         AtomicBoolean fail = new AtomicBoolean();
-        HeldLock held = intercepted(node, System::nanoTime, (action, write) -> fail.getAndSet(false)
-                        ? CompletableFuture.failedFuture(new OperationTimeoutException("outcome unknown"))
-                        : write.get())
+        HeldLock held = intercepted(
+                        node,
+                        System::nanoTime,
+                        (action, write) -> fail.getAndSet(false)
+                                ? CompletableFuture.failedFuture(new OperationTimeoutException("outcome unknown"))
+                                : write.get())
                 .scope("")
                 .lock("a", LONG)
                 .acquire();
@@ -331,15 +340,20 @@ class LocksTest {
         NodeLocks locks = intercepted(node, () -> 0, (action, write) -> {
             sent.add(action);
             return action instanceof LockAction.Renew renew
-                    ? ((NodeHandle) node).parts.client.write(
-                            new LockAction.Renew(renew.lock(), renew.token(), LONG.toNanos()), Timeouts.HANG.toNanos())
-                    : action instanceof LockAction.Acquire acquire
-                            ? ((NodeHandle) node).parts.client.write(
-                                    new LockAction.Acquire(acquire.lock(), acquire.holder(), "", LONG.toNanos()),
+                    ? ((NodeHandle) node)
+                            .parts.client.write(
+                                    new LockAction.Renew(renew.lock(), renew.token(), LONG.toNanos()),
                                     Timeouts.HANG.toNanos())
+                    : action instanceof LockAction.Acquire acquire
+                            ? ((NodeHandle) node)
+                                    .parts.client.write(
+                                            new LockAction.Acquire(
+                                                    acquire.lock(), acquire.holder(), "", LONG.toNanos()),
+                                            Timeouts.HANG.toNanos())
                             : write.get();
         });
-        HeldLock revoked = locks.scope("").lock("revoked", DistributedLock.MIN_LEASE).acquire();
+        HeldLock revoked =
+                locks.scope("").lock("revoked", DistributedLock.MIN_LEASE).acquire();
         HeldLock held = locks.scope("").lock("a", DistributedLock.MIN_LEASE).acquire();
         CompletableFuture<Boolean> blocked = new CompletableFuture<>();
         CompletableFuture<Boolean> unblock = new CompletableFuture<>();
@@ -347,14 +361,21 @@ class LocksTest {
             blocked.complete(true);
             unblock.join();
         });
-        FutureTask<HeldLock> waiter = waiting(() -> locks.scope("").lock("a", LONG).acquire(), new ArrayList<>());
+        FutureTask<HeldLock> waiter =
+                waiting(() -> locks.scope("").lock("a", LONG).acquire(), new ArrayList<>());
 
-        ((NodeHandle) node).parts.client.write(new LockAction.Release("revoked", revoked.token()), Timeouts.HANG.toNanos()).join();
+        ((NodeHandle) node)
+                .parts
+                .client
+                .write(new LockAction.Release("revoked", revoked.token()), Timeouts.HANG.toNanos())
+                .join();
         blocked.get();
         sent.clear();
         await().atMost(Timeouts.HANG).until(() -> sent.size() >= 7);
 
-        assertThat(sent).allMatch(action -> action instanceof LockAction.Renew renew && renew.lock().equals("a"));
+        assertThat(sent)
+                .allMatch(action ->
+                        action instanceof LockAction.Renew renew && renew.lock().equals("a"));
         unblock.complete(true);
         held.close();
         assertThat(waiter.get().isHeld()).isTrue();

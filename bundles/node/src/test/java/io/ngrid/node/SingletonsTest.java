@@ -80,17 +80,21 @@ class SingletonsTest {
             cluster.node(1).singleton("job", LONG, b);
             ((NodeView) cluster.node(3)).transferLeadership(cluster.node(2).id());
 
-            a.onStop = () -> events.add("write " + cluster.node(2).atomically(ofA.holding()).status());
+            a.onStop = () -> events.add(
+                    "write " + cluster.node(2).atomically(ofA.holding()).status());
             first.close();
             HeldLock ofB = b.starts.take();
             cluster.node(3).singleton("job", LONG, c);
-            b.onStop = () -> events.add("write " + cluster.node(1).atomically(ofB.holding()).status());
+            b.onStop = () -> events.add(
+                    "write " + cluster.node(1).atomically(ofB.holding()).status());
             cluster.node(1).close();
             HeldLock ofC = c.starts.take();
 
             String done = "write " + AtomicResult.DONE.status();
             assertThat(events).containsExactly("start a", done, "stop a", "start b", done, "stop b", "start c");
-            assertThat(List.of(ofA.token(), ofB.token(), ofC.token())).isSorted().doesNotHaveDuplicates();
+            assertThat(List.of(ofA.token(), ofB.token(), ofC.token()))
+                    .isSorted()
+                    .doesNotHaveDuplicates();
             assertThatThrownBy(() -> cluster.node(1).singleton("job", b)).isInstanceOf(NodeClosedException.class);
         }
     }
@@ -175,7 +179,8 @@ class SingletonsTest {
             cluster.node(2).close();
             cluster.node(3).close();
 
-            await().atMost(Timeouts.HANG).until(() -> events.get(events.size() - 1).equals("stop a"));
+            await().atMost(Timeouts.HANG)
+                    .until(() -> events.get(events.size() - 1).equals("stop a"));
             assertThat(lock.isHeld()).isFalse();
         }
     }

@@ -31,7 +31,8 @@ final class BundleStopHook implements EventHook {
         this.closeBundle = closeBundle;
     }
 
-    static ServiceRegistration<EventHook> register(BundleContext context, Runnable closeAll, Consumer<Bundle> closeBundle) {
+    static ServiceRegistration<EventHook> register(
+            BundleContext context, Runnable closeAll, Consumer<Bundle> closeBundle) {
         return context.registerService(
                 EventHook.class,
                 new BundleStopHook(context.getBundle(), closeAll, closeBundle),

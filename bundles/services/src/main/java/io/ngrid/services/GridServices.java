@@ -65,7 +65,10 @@ public final class GridServices {
             return thread;
         });
         registrar.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
-        hook = BundleStopHook.register(context, nodes.workers()::closeAll, bundle -> nodes.workers().close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle)));
+        hook = BundleStopHook.register(
+                context,
+                nodes.workers()::closeAll,
+                bundle -> nodes.workers().close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle)));
     }
 
     GridObjects<QueueSettings> queues() {

@@ -63,14 +63,15 @@ final class SingletonService {
     /** Returns the registration that has to be closed first, if any. */
     private synchronized @Nullable Registered replace(@Nullable Registered justClosed) {
         NGridNode node = closed ? null : currentNode.get();
-        if (registered != null && registered != justClosed) {
+        if (registered != null && !registered.equals(justClosed)) {
             return registered.node == node && registered.settings.equals(settings) ? null : registered;
         }
         registered = null;
         if (node != null && settings != null) {
             NGridNode view = node instanceof BundleAware aware ? aware.forBundle(bundleName) : node;
             try {
-                registered = new Registered(node, settings, view.singleton(settings.name(), settings.lease(), singleton));
+                registered =
+                        new Registered(node, settings, view.singleton(settings.name(), settings.lease(), singleton));
             } catch (NodeClosedException e) {
                 // It is registered with the next node.
             }

@@ -56,7 +56,9 @@ class SingletonIT {
     }
 
     private String next(String step) throws IOException {
-        await(step).atMost(Container.TIMEOUT).until(() -> Files.readAllLines(journal).size() > seen);
+        await(step)
+                .atMost(Container.TIMEOUT)
+                .until(() -> Files.readAllLines(journal).size() > seen);
         return Files.readAllLines(journal).get(seen++);
     }
 
@@ -81,7 +83,8 @@ class SingletonIT {
         configureAlone(container, "60s");
         assertGranted("first", "a start");
 
-        for (String name : List.of("a", "io.ngrid.transport", "io.ngrid.node", "io.ngrid.services", "org.apache.felix.scr")) {
+        for (String name :
+                List.of("a", "io.ngrid.transport", "io.ngrid.node", "io.ngrid.services", "org.apache.felix.scr")) {
             Bundle bundle = container.bundle(name);
             assertMoves("stop " + name, "a", "a", () -> {
                 bundle.stop();
@@ -98,13 +101,21 @@ class SingletonIT {
     @Test
     void movesBetweenContainers() throws Throwable {
         int[] ports = Ports.free(3);
-        String peers = Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        String peers =
+                Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         for (int i = 0; i < ports.length; i++) {
-            container().configure("io.ngrid.node", Map.of(
-                    "node.id", "node-" + (i + 1),
-                    "port", "" + ports[i],
-                    "peers", peers,
-                    "data.directory", directory.resolve("data-" + i).toString()));
+            container()
+                    .configure(
+                            "io.ngrid.node",
+                            Map.of(
+                                    "node.id",
+                                    "node-" + (i + 1),
+                                    "port",
+                                    "" + ports[i],
+                                    "peers",
+                                    peers,
+                                    "data.directory",
+                                    directory.resolve("data-" + i).toString()));
         }
         Bundle a = containers.get(0).install(SingletonBundle.singleton("a", journal));
         assertGranted("first", "a start");

@@ -194,7 +194,10 @@ public final class NodeRunner {
         node.addListener(check);
         check.changed(node);
         String[] types = {NGridNode.class.getName(), NodeView.class.getName()};
-        return new Running(config, node, bundle.registerService(types, new NodeServiceFactory((ListenerHost) node), properties(config, node)));
+        return new Running(
+                config,
+                node,
+                bundle.registerService(types, new NodeServiceFactory((ListenerHost) node), properties(config, node)));
     }
 
     private static Hashtable<String, Object> properties(NGridConfig config, NGridNode node) {

@@ -78,7 +78,8 @@ class LocksIT {
         }
 
         List<Long> acknowledged = events(all, "wrote").map(Event::token).toList();
-        List<Long> chain = Arrays.stream(cluster.awaitLeader(PlainCluster.LONG).query("chain").split(" "))
+        List<Long> chain = Arrays.stream(
+                        cluster.awaitLeader(PlainCluster.LONG).query("chain").split(" "))
                 .map(Long::valueOf)
                 .toList();
         assertThat(chain).isSorted();
@@ -109,8 +110,8 @@ class LocksIT {
         long killed = System.currentTimeMillis();
         second.node().kill();
         Event third = awaitAfter(second.token(), cluster.others(second.node()), "started");
-        System.out.println("singleton moved " + (third.millis() - killed) + " ms after the kill of a follower, with a lease of "
-                + lease.toMillis() + " ms");
+        System.out.println("singleton moved " + (third.millis() - killed)
+                + " ms after the kill of a follower, with a lease of " + lease.toMillis() + " ms");
     }
 
     @Test
@@ -130,7 +131,9 @@ class LocksIT {
                 .as("an election that is short enough for the lease")
                 .isLessThan(lease.multipliedBy(2).dividedBy(5));
 
-        await().during(lease).atMost(PlainCluster.LONG).until(() -> cluster.node(1).count("stopped ") == 0);
+        await().during(lease)
+                .atMost(PlainCluster.LONG)
+                .until(() -> cluster.node(1).count("stopped ") == 0);
         assertThat(events(cluster.nodes(), "started")).containsExactly(started);
     }
 }

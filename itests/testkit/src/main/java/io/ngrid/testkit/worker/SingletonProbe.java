@@ -34,7 +34,8 @@ public final class SingletonProbe implements ClusterSingleton {
         journal = Path.of(String.valueOf(properties.get("journal")));
         active = true;
         if (node != null) {
-            write("locked " + node.lock("leaked", DistributedLock.MAX_LEASE).acquire().token());
+            write("locked "
+                    + node.lock("leaked", DistributedLock.MAX_LEASE).acquire().token());
         }
     }
 

@@ -129,7 +129,8 @@ final class Acquisition {
                 ? Waits.done(sent, nanos)
                 : Waits.until(Waits.deadline(nanos), left -> Waits.done(sent, left));
         if (!done) {
-            throw new OperationTimeoutException("outcome unknown: this node's event loop did not complete the call in time");
+            throw new OperationTimeoutException(
+                    "outcome unknown: this node's event loop did not complete the call in time");
         }
         try {
             return sent.join();

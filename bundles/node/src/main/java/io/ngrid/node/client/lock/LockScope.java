@@ -73,8 +73,8 @@ public final class LockScope {
     }
 
     static NodeClosedException closed(String lock) {
-        return new NodeClosedException(
-                "not executed: cannot acquire lock " + lock + ": the node is closing, or the calling bundle has stopped");
+        return new NodeClosedException("not executed: cannot acquire lock " + lock
+                + ": the node is closing, or the calling bundle has stopped");
     }
 
     /** Refuses new singletons, and returns the existing ones. */
@@ -135,7 +135,8 @@ public final class LockScope {
 
         private Optional<HeldLock> acquire(long waitNanos, boolean interruptible) throws InterruptedException {
             String owner = owner("thread " + Thread.currentThread().getName());
-            Acquisition acquisition = new Acquisition(runtime, name, owner, leaseNanos, () -> locksClosed, interruptible);
+            Acquisition acquisition =
+                    new Acquisition(runtime, name, owner, leaseNanos, () -> locksClosed, interruptible);
             if (locksClosed) {
                 throw closed(name);
             }

@@ -103,8 +103,10 @@ public final class NodeLocks {
             if (lock.awaitCallbacks(deadline)) {
                 var unused = lock.release();
             } else {
-                LOG.warn("event=lock_not_released lock={}: its loss callback is still running, so the lock is free only"
-                        + " when its lease expires", lock.name());
+                LOG.warn(
+                        "event=lock_not_released lock={}: its loss callback is still running, so the lock is free only"
+                                + " when its lease expires",
+                        lock.name());
             }
         }
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Releases locks in the background, and retries until the cluster answers or the node closes. Thread-safe. */
+@SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
 final class Releases {
     private final GridClient client;
     private final long timeoutNanos;

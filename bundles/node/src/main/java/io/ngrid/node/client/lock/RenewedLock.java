@@ -69,7 +69,8 @@ final class RenewedLock implements HeldLock {
     }
 
     private void expire() {
-        loseUnexpectedly("no renewal was acknowledged in time; this node was cut off from the cluster, overloaded or paused");
+        loseUnexpectedly(
+                "no renewal was acknowledged in time; this node was cut off from the cluster, overloaded or paused");
     }
 
     private void renew() {
@@ -165,7 +166,8 @@ final class RenewedLock implements HeldLock {
 
     @Override
     public void onLost(Runnable callback) {
-        LossCallback added = new LossCallback(runtime.listenerThreads, name, Objects.requireNonNull(callback, "callback"));
+        LossCallback added =
+                new LossCallback(runtime.listenerThreads, name, Objects.requireNonNull(callback, "callback"));
         synchronized (this) {
             if (released) {
                 return;

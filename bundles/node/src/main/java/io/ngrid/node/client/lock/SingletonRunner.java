@@ -84,7 +84,8 @@ final class SingletonRunner implements SingletonRegistration {
 
     private @Nullable RenewedLock acquire() {
         try {
-            RenewedLock lock = new Acquisition(runtime, name, owner, leaseNanos, this::isClosed, true).run(Waits.FOREVER);
+            RenewedLock lock =
+                    new Acquisition(runtime, name, owner, leaseNanos, this::isClosed, true).run(Waits.FOREVER);
             loggedFailure = null;
             return lock;
         } catch (InterruptedException e) {
@@ -167,7 +168,11 @@ final class SingletonRunner implements SingletonRegistration {
         try {
             LOG.warn("event=singleton_failed {}: {} failed", description, method, Printable.trace(failure));
         } catch (Throwable unprintable) { // getMessage() is application code too
-            LOG.warn("event=singleton_failed {}: {} threw {}", description, method, failure.getClass().getName());
+            LOG.warn(
+                    "event=singleton_failed {}: {} threw {}",
+                    description,
+                    method,
+                    failure.getClass().getName());
         }
     }
 
