@@ -14,6 +14,8 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.storage.StorageReport;
@@ -21,6 +23,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
@@ -48,11 +51,11 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     private static final long GRACE_NANOS = 500_000_000L;
 
     RunningNode(NGridConfig config, NodeDependencies dependencies) {
-        this(new NodeParts(config, dependencies));
+        this(new NodeParts(config, dependencies), "");
     }
 
-    private RunningNode(NodeParts parts) {
-        super(parts, parts.application(""));
+    private RunningNode(NodeParts parts, String bundle) {
+        super(parts, parts.application(""), bundle);
     }
 
     void start() {
@@ -152,18 +155,50 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public long raiseTokens(long floor) {
+        return parts.definitions.raiseTokens(floor);
+    }
+
+    @Override
+    public List<LockView> locks() {
+        GridState last = applied();
+        if (last.locks().byName().isEmpty()) {
+            return List.of();
+        }
+        // Locks expire without an entry, so the time of the last entry may be long past.
+        Long logTime = getOrNull(parts.engine.operations().logTime(), System.nanoTime());
+        GridState state = logTime == null ? last : last.at(logTime);
+        return state.locks()
+                .byName()
+                .toJavaStream()
+                .filter(entry -> state.isHeld(entry._2()))
+                .map(entry -> view(entry._1(), entry._2(), state.time()))
+                .toList();
+    }
+
+    private static LockView view(String name, LockState lock, long logTime) {
+        return new LockView(
+                name,
+                lock.token(),
+                lock.node(),
+                lock.owner(),
+                TimeUnit.NANOSECONDS.toMillis(lock.leaseNanos()),
+                TimeUnit.NANOSECONDS.toMillis(Math.max(0, lock.deadline() - logTime)));
+    }
+
+    @Override
     public NGridNode node() {
         return this;
     }
 
     @Override
     public NGridNode managedNode() {
-        return new NodeHandle(parts, Application.UNTRACKED);
+        return new NodeHandle(parts, Application.UNTRACKED, "");
     }
 
     @Override
     public NGridNode forBundle(String bundle) {
-        return new NodeHandle(parts, parts.application(bundle));
+        return new NodeHandle(parts, parts.application(bundle), bundle);
     }
 
     @Override
@@ -212,6 +247,26 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     public void closeListeners(Predicate<Class<?>> selected) {
         parts.listenerThreads.closeIf(selected);
         parts.workers.close(selected);
+    }
+
+    @Override
+    public NGridNode withLocksOf(String bundle) {
+        return new RunningNode(parts, bundle);
+    }
+
+    @Override
+    public void closeLocks(String bundle) {
+        parts.locks.bundleStopped(bundle);
+    }
+
+    @Override
+    public void beginStoppingSingletons() {
+        parts.locks.beginStoppingSingletons();
+    }
+
+    @Override
+    public void stopSingletons() {
+        parts.locks.stopSingletons();
     }
 
     @Override

@@ -65,11 +65,18 @@ public final class GridServices {
             return thread;
         });
         registrar.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
-        hook = BundleStopHook.register(context, nodes.workers());
+        hook = BundleStopHook.register(
+                context,
+                nodes.workers()::closeAll,
+                bundle -> nodes.workers().close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle)));
     }
 
     GridObjects<QueueSettings> queues() {
         return queues;
+    }
+
+    CodecRegistry codecs() {
+        return nodes.codecs();
     }
 
     GridObjects<MapSettings> maps() {

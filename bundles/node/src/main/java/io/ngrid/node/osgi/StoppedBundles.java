@@ -18,8 +18,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Closes the listeners and consumers that a stopped bundle left on the {@link NGridNode} service, which all bundles
- * share.
+ * Closes the listeners, consumers, singletons and locks that a stopped bundle left on the {@link NGridNode} service.
  */
 @Component(
         service = {},
@@ -52,8 +51,11 @@ public final class StoppedBundles implements SynchronousBundleListener {
             }
             if (event.getType() == BundleEvent.STOPPED) {
                 host.closeListeners(type -> bundle.equals(FrameworkUtil.getBundle(type)));
+                host.closeLocks(NodeServiceFactory.nameOf(bundle));
             } else if (event.getType() == BundleEvent.STOPPING && bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
+                host.beginStoppingSingletons();
                 host.workers().closeAll(); // concurrently, rather than one bundle at a time
+                host.stopSingletons();
             }
         }
     }
