@@ -105,7 +105,7 @@ public record NGridConfig(
                 isInRange(electionTimeout, heartbeat.multipliedBy(5)),
                 "election.timeout",
                 electionTimeout,
-                "at least 5 heartbeats (" + heartbeat.multipliedBy(5) + "), and at most 30 d");
+                "at least 5 heartbeats (" + describe(heartbeat.multipliedBy(5)) + "), and at most 30 d");
         require(
                 electionCatchupMax >= 0 && electionCatchupMax <= MAX_ELECTION_CATCHUP,
                 "election.catchup.max",
@@ -140,7 +140,7 @@ public record NGridConfig(
                 isInRange(sessionTimeout, electionTimeout.multipliedBy(10)),
                 "session.timeout",
                 sessionTimeout,
-                "at least 10 election timeouts (" + electionTimeout.multipliedBy(10) + "), and at most 30 d");
+                "at least 10 election timeouts (" + describe(electionTimeout.multipliedBy(10)) + "), and at most 30 d");
         require(isInRange(upgradeSettle, Duration.ZERO), "upgrade.settle", upgradeSettle, "0 to 30 d");
     }
 
@@ -459,8 +459,26 @@ public record NGridConfig(
 
     private static void require(boolean valid, String key, Object value, String allowed) {
         if (!valid) {
-            throw new ConfigurationException(key + " = " + value + " is not allowed: " + allowed);
+            throw new ConfigurationException(key + " = " + describe(value) + " is not allowed: " + allowed);
         }
+    }
+
+    /** Writes a duration as in a configuration file, if it can be written there. */
+    private static String describe(Object value) {
+        if (!(value instanceof Duration time) || time.getNano() % 1_000_000 != 0) {
+            return value.toString();
+        }
+        long seconds = time.getSeconds();
+        if (time.getNano() != 0) {
+            return Math.abs(seconds / 1_000) < Integer.MAX_VALUE ? time.toMillis() + "ms" : time.toString();
+        }
+        if (seconds == 0 || seconds % 60 != 0) {
+            return seconds + "s";
+        }
+        if (seconds % 3_600 != 0) {
+            return time.toMinutes() + "m";
+        }
+        return seconds % 86_400 != 0 ? time.toHours() + "h" : time.toDays() + "d";
     }
 
     /**

@@ -137,22 +137,22 @@ class NGridConfigTest {
         assertRejected(b -> b.replicationLagMax((1L << 40) + 1), "replication.lag.max = 1099511627777");
         assertRejected(b -> b.electionCatchupMax(-1), "election.catchup.max = -1");
         assertRejected(b -> b.electionCatchupMax((8 << 20) + 1), "election.catchup.max = 8388609");
-        assertRejected(b -> b.handbackDelay(Duration.ZERO), "handback.delay = PT0S");
-        assertRejected(b -> b.handbackDelay(Duration.ofHours(2)), "handback.delay = PT2H");
+        assertRejected(b -> b.handbackDelay(Duration.ZERO), "handback.delay = 0s");
+        assertRejected(b -> b.handbackDelay(Duration.ofHours(2)), "handback.delay = 2h");
         assertRejected(b -> b.host(" "), "host = ");
         assertRejected(b -> b.port(-1), "port = -1");
         assertRejected(b -> b.port(65_536), "port = 65536");
         assertRejected(b -> b.peers("nowhere"), "peer 'nowhere' has no port");
         assertRejected(b -> b.replicationQuorum(-1), "replication.quorum = -1");
-        assertRejected(b -> b.heartbeat(Duration.ofMillis(9)), "heartbeat = PT0.009S");
-        assertRejected(b -> b.heartbeat(Duration.ZERO), "heartbeat = PT0S");
-        assertRejected(b -> b.operationTimeout(Duration.ZERO), "operation.timeout = PT0S");
+        assertRejected(b -> b.heartbeat(Duration.ofMillis(9)), "heartbeat = 9ms");
+        assertRejected(b -> b.heartbeat(Duration.ZERO), "heartbeat = 0s");
+        assertRejected(b -> b.operationTimeout(Duration.ZERO), "operation.timeout = 0s");
     }
 
     @Test
     void electionTimeoutMustBeAtLeastFiveHeartbeats() {
-        assertRejected(b -> b.electionTimeout(Duration.ofMillis(499)), "election.timeout = PT0.499S");
-        assertRejected(b -> b.heartbeat(Duration.ofMillis(201)), "at least 5 heartbeats (PT1.005S)");
+        assertRejected(b -> b.electionTimeout(Duration.ofMillis(499)), "election.timeout = 499ms");
+        assertRejected(b -> b.heartbeat(Duration.ofMillis(201)), "at least 5 heartbeats (1005ms)");
         assertThat(NGridConfig.builder()
                         .electionTimeout(Duration.ofMillis(500))
                         .build()
@@ -162,8 +162,8 @@ class NGridConfigTest {
 
     @Test
     void sessionTimeoutMustBeAtLeastTenElectionTimeouts() {
-        assertRejected(b -> b.sessionTimeout(Duration.ofMillis(9_999)), "session.timeout = PT9.999S");
-        assertRejected(b -> b.electionTimeout(Duration.ofHours(1)), "at least 10 election timeouts (PT10H)");
+        assertRejected(b -> b.sessionTimeout(Duration.ofMillis(9_999)), "session.timeout = 9999ms");
+        assertRejected(b -> b.electionTimeout(Duration.ofHours(1)), "at least 10 election timeouts (10h)");
     }
 
     /** Longer durations would overflow when multiplied. */
