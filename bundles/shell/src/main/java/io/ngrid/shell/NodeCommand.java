@@ -41,8 +41,7 @@ abstract class NodeCommand implements Action {
     @Override
     public final @Nullable Object execute() throws CommandException {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), role());
-        // Karaf binds the streams to this thread's pipe or redirection.
-        Output out = new Output(System.out, System.err, Terminals.width(session));
+        Output out = Terminals.output(session);
         if (management == null) {
             String reason = MissingNode.reason(context);
             if (reason != null) {

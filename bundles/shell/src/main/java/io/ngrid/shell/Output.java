@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The destination of a command's output. Everything is escaped, because it may contain user data.
  *
+ * @param err receives hints if there is no terminal; null to omit them
  * @param width the width of the terminal; 0 if the output does not go to one
  */
-record Output(PrintStream out, PrintStream err, int width) {
+record Output(PrintStream out, @Nullable PrintStream err, int width) {
     boolean isTerminal() {
         return width > 0;
     }
@@ -26,7 +27,7 @@ record Output(PrintStream out, PrintStream err, int width) {
     void note(String text) {
         if (isTerminal()) {
             TextWidth.wrap(Printable.of(text), width).forEach(out::println);
-        } else {
+        } else if (err != null) {
             out.flush();
             err.println(Printable.of(text));
         }

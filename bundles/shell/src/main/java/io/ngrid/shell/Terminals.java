@@ -10,16 +10,19 @@ import org.jspecify.annotations.Nullable;
 /** Determines whether a command's output goes to a terminal. */
 final class Terminals {
     /** The narrowest layout. A narrower terminal wraps the lines itself. */
-    static final int MIN_WIDTH = 80;
+    private static final int MIN_WIDTH = 80;
 
-    /** JLine reports {@code ansi} for an SSH shell without a PTY, and {@code dumb} for redirected streams. */
-    private static final Set<String> NOT_TERMINALS = Set.of("", "ansi", "dumb", "dumb-color");
+    /** Karaf's client reports a dumb terminal if its streams are redirected. */
+    private static final Set<String> NOT_TERMINALS = Set.of("", "dumb", "dumb-color");
 
     private Terminals() {}
 
-    /** Returns the width of the terminal, or 0 if the output goes to a pipe, a file or a client without a terminal. */
-    static int width(Session session) {
-        return isRedirected(Process.Utils.current()) ? 0 : sessionWidth(session);
+    /** Returns the output of the command that runs on this thread, to whose pipe or redirection Karaf binds the streams. */
+    static Output output(Session session) {
+        // In a pipe, hints on standard error would appear in the middle of the next command's output.
+        return isRedirected(Process.Utils.current())
+                ? new Output(System.out, null, 0)
+                : new Output(System.out, System.err, sessionWidth(session));
     }
 
     /** Gogo does not tell a command in a closure that the closure is piped, so the enclosing jobs are checked too. */
@@ -35,7 +38,7 @@ final class Terminals {
         return false;
     }
 
-    static int sessionWidth(Session session) {
+    private static int sessionWidth(Session session) {
         Terminal terminal = session.getTerminal();
         if (terminal != null) {
             return width(terminal.getType(), terminal.getWidth());

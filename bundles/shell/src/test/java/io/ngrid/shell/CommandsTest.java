@@ -204,6 +204,16 @@ class CommandsTest {
     }
 
     @Test
+    void elementCommandsCallTheirOperations() {
+        run(new ElementRetryCommand(), "queue", ORDERS, "sequence", 1L);
+        run(new ElementDeliverCommand(), "queue", ORDERS, "sequence", 2L);
+        run(new ElementMoveCommand(), "queue", ORDERS, "sequence", 3L, "target", "other");
+        assertThat(calls)
+                .containsExactly(
+                        " retryElement[orders, 1]", " deliverElement[orders, 2]", " moveElement[orders, 3, other]");
+    }
+
+    @Test
     void elementListNamesTheNextPage() {
         width = 80;
         results.put("elements", new QueueOperations.Page(List.of(element(5)), 9));

@@ -89,7 +89,7 @@ public class ShellCase extends KarafTestSupport {
                 "Redelivered", shell().onTerminal(200, "ngrid:queue-list").get(0));
         assertContains(
                 "Redelivered", shell().onTerminal(80, "ngrid:queue-list --wide").get(0));
-        String interactive = shell().type(80, "ngrid:queue-list");
+        String interactive = shell().type("xterm", "ngrid:queue-list");
         assertContains("Consumers", interactive);
         assertFalse(interactive, interactive.contains("Redelivered"));
     }
@@ -100,8 +100,8 @@ public class ShellCase extends KarafTestSupport {
                 "Queue | Codec | Size | Capacity | Full | Offered | Polled | Waiters | In flight | Delayed | Dead | Acked | Redelivered | Expired | Oldest | Oldest at | In/s | Out/s";
         for (String output : List.of(
                 shell().output("ngrid:queue-list"),
-                shell().type(0, "ngrid:queue-list"),
-                shell().type(80, "ngrid:queue-list | grep --color never Queue"),
+                shell().type("dumb", "ngrid:queue-list"),
+                shell().type("xterm", "ngrid:queue-list | grep --color never Queue"),
                 String.join("\n", shell().onTerminal(80, "ngrid:queue-list | cat")),
                 String.join("\n", shell().onTerminal(80, "each [1] { ngrid:queue-list } | cat")))) {
             assertContains(header + "\n", output.replaceAll(" +", " ") + "\n");
@@ -154,8 +154,8 @@ public class ShellCase extends KarafTestSupport {
 
             String delete = "ngrid:element-delete shell-b " + firstSequence("shell-b");
             assertContains("--force", manager.fail(delete));
-            assertContains("nothing was changed", manager.type(80, delete, "no"));
-            assertContains("done", manager.type(80, delete, "yes"));
+            assertContains("nothing was changed", manager.type("xterm", delete, "no"));
+            assertContains("done", manager.type("xterm", delete, "yes"));
             assertEquals(List.of(), manager.succeed("ngrid:element-list --no-format shell-b"));
 
             List<String> events = manager.succeed("ngrid:event-list --no-format --target shell-a");

@@ -59,16 +59,16 @@ record Ssh(int port, User user) {
                 .lines();
     }
 
-    /** Types lines into an interactive shell, which has no PTY if {@code columns} is 0, and returns all that it shows. */
-    String type(int columns, String... lines) throws IOException {
+    /** Types lines into an interactive shell of 80 columns, and returns all that it shows. */
+    String type(String terminalType, String... lines) throws IOException {
         String input = String.join("\n", lines) + "\nlogout\n";
         return String.join(
                 "\n",
                 run(input, session -> {
                             ChannelShell shell = session.createShellChannel();
-                            shell.setUsePty(columns > 0);
-                            shell.setPtyType("xterm");
-                            shell.setPtyColumns(columns);
+                            shell.setUsePty(true);
+                            shell.setPtyType(terminalType);
+                            shell.setPtyColumns(80);
                             shell.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
                             return shell;
                         })
