@@ -5,32 +5,74 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * An element of a queue, as it was when it was read.
+ * An element of a queue, as it was when {@link QueueAdmin} read it. No method contacts the cluster.
  *
  * @param <E> type of the element
  * @since 1.4
  */
 @ProviderType
 public interface QueueElement<E> {
-    /** The number that identifies the element in its queue, in every state. */
-    long sequence();
-    /** Its state. */
-    ElementState state();
-    /** The number of deliveries; for a dead letter, those before it became one. */
-    int attempts();
-    /** The time since it was offered, or since it became a dead letter; empty if that is not recorded. */
-    Optional<Duration> age();
-    /** The remaining delay or lease; empty for ready elements and dead letters. */
-    Optional<Duration> remaining();
-    /** The node that holds it or last held it. */
-    Optional<String> node();
-    /** Why it became a dead letter. */
-    Optional<String> reason();
-    /** A copy of its encoded form. */
-    byte[] bytes();
     /**
-     * Decodes the element.
+     * Returns the number that identifies the element in its queue, in every state.
      *
+     * @return the sequence, as in {@link Delivery#sequence}
+     */
+    long sequence();
+
+    /**
+     * Returns the state of the element.
+     *
+     * @return the state when it was read
+     */
+    ElementState state();
+
+    /**
+     * Returns the number of deliveries that count toward {@code max.deliveries}, including a current one.
+     *
+     * @return the attempts; for a dead letter, those before it became one
+     */
+    int attempts();
+
+    /**
+     * Returns the time since the element was offered, or since it became a dead letter. Offer times are recorded for
+     * groups of elements, so the first is approximate.
+     *
+     * @return the age; empty if it is not recorded
+     */
+    Optional<Duration> age();
+
+    /**
+     * Returns the remaining delay or lease.
+     *
+     * @return the remaining time; empty in the states {@link ElementState#READY} and {@link ElementState#DEAD}
+     */
+    Optional<Duration> remaining();
+
+    /**
+     * Returns the node whose consumer holds the element or last held it.
+     *
+     * @return the node ID; empty if no delivery is recorded
+     */
+    Optional<String> node();
+
+    /**
+     * Returns why the element became a dead letter.
+     *
+     * @return the reason; empty if it is not a dead letter
+     */
+    Optional<String> reason();
+
+    /**
+     * Returns the encoded form of the element, even if it cannot be decoded.
+     *
+     * @return a copy of the bytes
+     */
+    byte[] bytes();
+
+    /**
+     * Decodes the element with the codec of the queue's handle, on the calling thread. Each call decodes it again.
+     *
+     * @return the element
      * @throws CodecException if it cannot be decoded; the queue is not changed
      */
     E element();

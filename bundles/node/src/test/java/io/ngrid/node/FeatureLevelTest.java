@@ -8,9 +8,11 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.QueueAdmin;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
@@ -133,6 +135,33 @@ class FeatureLevelTest {
             }
         }
         return sums;
+    }
+
+    @Test
+    void elementOperationsWaitForTheLastNodeAtLevelSix() {
+        start(1, NEW);
+        start(2, NEW);
+        start(3, FeatureLevel.ELEMENTS - 1);
+        offerOn(1, "one");
+        QueueAdmin<String> admin = node(1).queue("q", Codecs.string()).admin();
+
+        assertThat(admin.isPaused()).isFalse();
+        for (Runnable call : List.<Runnable>of(
+                () -> admin.list(ElementState.READY, 0, 1),
+                () -> admin.get(1),
+                () -> admin.delete(1),
+                () -> admin.retry(1),
+                () -> admin.deliverNow(1),
+                () -> admin.move(1, "q"),
+                admin::pause,
+                admin::resume)) {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThatThrownBy(call::run)
+                            .isInstanceOf(NotExecutedException.class)
+                            .hasMessageContaining(
+                                    "lacks operations on single elements and pausing: node-3 supports level 6"));
+        }
+        assertThat(node(1).queue("q", Codecs.string()).poll()).isEqualTo("one");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.QueueConsumer;
@@ -37,6 +38,7 @@ enum CallbackKind {
     LISTENER_DECODER(Codec.class, RunsOn.DEDICATED_THREAD),
     WORKER_DECODER(Codec.class, RunsOn.DEDICATED_THREAD),
     BLOCKING_DECODER(Codec.class, RunsOn.CALLER),
+    LISTED_ELEMENT_DECODER(Codec.class, RunsOn.CALLER),
     ENCODER(Codec.class, RunsOn.CALLER),
     MAP_LISTENER(MapListener.class, RunsOn.DEDICATED_THREAD),
     NODE_LISTENER(NGridListener.class, RunsOn.DEDICATED_THREAD),
@@ -127,6 +129,16 @@ enum CallbackKind {
                                 SHORT_TIMEOUTS,
                                 element -> {}));
             case BLOCKING_DECODER -> new Installed(() -> decodingMap.put("key", "value"));
+            case LISTED_ELEMENT_DECODER -> {
+                queue.add("element");
+                yield new Installed(() -> grid.node()
+                        .queue(name, new HookedCodec(() -> {}, code))
+                        .admin()
+                        .list(ElementState.READY, 0, 1)
+                        .elements()
+                        .get(0)
+                        .element());
+            }
             case ENCODER ->
                 new Installed(() -> grid.node()
                         .queue(name, new HookedCodec(code, () -> {}))

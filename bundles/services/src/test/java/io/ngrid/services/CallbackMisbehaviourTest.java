@@ -295,7 +295,9 @@ class CallbackMisbehaviourTest {
                 "MapSubscription",
                 "NGridNode",
                 "NodeView",
-                "QueueConsumer");
+                "QueueAdmin",
+                "QueueConsumer",
+                "QueueElement");
         Set<String> data = Set.of("Collection", "List", "Map", "Set", "Path");
         Set<Class<?>> found = new HashSet<>();
         for (Class<?> type : apiTypes()) {

@@ -34,6 +34,7 @@ final class ConsumerWorkload {
     private final SplittableRandom random;
     private final QueueSettings settings;
     private final @Nullable ExpiryWorkload expiry;
+    private final @Nullable OperatorWorkload operators;
     private final List<CompletableFuture<?>> pending = new ArrayList<>();
     private final Set<Long> acknowledged = new HashSet<>();
     private long produced;
@@ -48,6 +49,8 @@ final class ConsumerWorkload {
         DeliverySettings deliveries = new DeliverySettings(random.nextInt(4), null, null, random.nextInt(4) == 0, null);
         this.settings = QueueSettings.of(DeliveryMonitor.QUEUE, "bytes").with(deliveries);
         this.expiry = plan.seed() % 2 == 0 ? new ExpiryWorkload(cluster, plan, recorder) : null;
+        this.operators =
+                plan.variations().contains(Variation.OPERATORS) ? new OperatorWorkload(cluster, plan, recorder) : null;
         cluster.onCrash(node -> pending.removeIf(future -> !future.isDone()));
     }
 
@@ -73,6 +76,9 @@ final class ConsumerWorkload {
                 }
                 if (expiry != null && isReady(node)) {
                     expiry.act(node).forEach(this::track);
+                }
+                if (operators != null && isReady(node) && node.client().level() >= FeatureLevel.ELEMENTS) {
+                    track(operators.act(node.client()));
                 }
                 scheduleNext(node);
             }

@@ -26,6 +26,7 @@ final class InvariantMonitor {
     final VoteMonitor votes = new VoteMonitor(this);
     final DeliveryMonitor deliveries = new DeliveryMonitor(this);
     final BoundedQueueMonitor boundedQueue = new BoundedQueueMonitor(this);
+    final ElementMonitor elements = new ElementMonitor(this);
     final TtlMapMonitor ttlMap = new TtlMapMonitor(this);
     final StateMonitor states = new StateMonitor(this);
     final FeatureLevelMonitor levels = new FeatureLevelMonitor(this);

@@ -65,6 +65,10 @@ record Plan(
         Set<Variation> variations) {
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * MILLI;
+
+    /** Further calls change the timing of a run, and tests rely on the low seeds to detect mutants. */
+    private static final long LAST_SEED_WITHOUT_OPERATORS = 100;
+
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
     /** Derives the plan from a seed and the options that override it. */
@@ -111,15 +115,18 @@ record Plan(
                 pick(random, 5, 50, Long.MAX_VALUE),
                 random.nextInt(3) == 0,
                 1 + random.nextInt(5),
-                variations(random, options.durability()));
+                variations(seed, random, options.durability()));
     }
 
-    private static Set<Variation> variations(SplittableRandom random, @Nullable Durability durability) {
+    private static Set<Variation> variations(long seed, SplittableRandom random, @Nullable Durability durability) {
         Set<Variation> variations = EnumSet.noneOf(Variation.class);
         for (Variation variation : Variation.values()) {
             if (random.nextInt(100) < variation.percent) {
                 variations.add(variation);
             }
+        }
+        if (seed <= LAST_SEED_WITHOUT_OPERATORS) {
+            variations.remove(Variation.OPERATORS);
         }
         if (durability == Durability.OS) {
             variations.add(Variation.OS_DURABILITY);

@@ -76,6 +76,9 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 executed(entry.index(), batch, batchOutcome);
             }
             monitor.deliveries.afterApply(applied.state());
+            if (lostStates.isEmpty()) {
+                monitor.elements.afterApply(applied.state());
+            }
         } catch (RuntimeException e) {
             monitor.fail("[R6]", "entry " + entry + " cannot be applied: " + e);
         }
@@ -83,10 +86,13 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
-        monitor.deliveries.executed(operation, action, result);
+        if (ElementMonitor.queueOf(action) == null) {
+            monitor.deliveries.executed(operation, action, result);
+        }
         if (operations.add(operation) && lostStates.isEmpty()) {
             monitor.boundedQueue.executed(action, result);
             monitor.ttlMap.executed(action, result);
+            monitor.elements.executed(action, result);
         }
     }
 

@@ -29,7 +29,9 @@ enum Variation {
     /** Some clients lease elements, and may or may not acknowledge them. */
     CONSUMERS(40),
     /** Clients make calls back to back, like threads with a backlog of writes. */
-    BUSY_CALLERS(25);
+    BUSY_CALLERS(25),
+    /** With {@link #CONSUMERS}, operators change single elements and pause queues [Q23] [Q24]. */
+    OPERATORS(60);
 
     /** Percentage of runs that include this variation. */
     final int percent;

@@ -1,12 +1,14 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
-import java.util.concurrent.Executor;
 
 /**
- * An operator's actions on single elements, and pausing [Q22]. A queue's name also addresses its dead letters, which keep their sequences.
+ * An operator's actions on single elements [Q23], and pausing [Q24]. A queue's name also addresses its dead letters, which keep their sequences.
  */
 public sealed interface ElementAction extends Action {
+    /** The name of the queue. */
+    String queue();
+
     /** Deletes an element in any state. Returns {@link Result.Flag}: false if it does not exist. */
     record Delete(String queue, long sequence) implements ElementAction {
         @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Executes an operator's actions on single elements [Q22], and pauses queues [Q23]. */
+/** Executes an operator's actions on single elements [Q23], and pauses queues [Q24]. */
 final class ElementExecution implements ElementAction.Handler {
     private static final Result DONE = new Result.Done();
 
@@ -114,8 +114,11 @@ final class ElementExecution implements ElementAction.Handler {
             return wrongState(
                     queue,
                     sequence,
-                    "cannot be moved to " + action.target() + ", which needs codec "
-                            + queue.settings().codec() + " and a class list that starts with this queue's");
+                    "cannot be moved to " + action.target() + ": the target must have codec "
+                            + queue.settings().codec()
+                            + (queue.settings().classes().isEmpty()
+                                    ? " and no class list"
+                                    : " and a class list that starts with this queue's"));
         }
         Execution.Savepoint savepoint = execution.savepoint();
         remove(holder, sequence);

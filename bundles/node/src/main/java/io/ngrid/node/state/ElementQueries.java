@@ -13,7 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 
-/** Lists elements with their delivery state [Q22]. */
+/** Lists elements with their delivery state [Q23]. */
 final class ElementQueries {
     /** Queries run on the event loop, so one examines at most this many records, and the caller continues with another. */
     static final int MAX_SCAN = 50_000;
@@ -27,12 +27,12 @@ final class ElementQueries {
         long from = query.sequence();
         int max = Math.min(query.max(), QueueAdmin.MAX_PAGE);
         if (wanted == null) {
-            QueueState holder = queue.contains(from) ? queue : letters;
+            boolean inQueue = queue.contains(from);
+            QueueState holder = inQueue ? queue : letters;
             return new Answer.Listing(
                     queue.created(),
                     holder.contains(from)
-                            ? List.of(
-                                    item(state, holder, from, holder == queue ? state(queue, from) : ElementState.DEAD))
+                            ? List.of(item(state, holder, from, inQueue ? state(queue, from) : ElementState.DEAD))
                             : List.of(),
                     Answer.Listing.END);
         }

@@ -92,6 +92,30 @@ class ClusterLoaderTest {
         assertThat(node.maps()).isEmpty();
     }
 
+    @Test
+    void onlyAnUnfinishedLastLineIsCalledCutShort() {
+        assertRejected(QUEUE + "{'queue':'q','element':{'a':1}", "The file is cut short");
+        assertRejected("{'queue':'q','codec':'string','strict':tr", "The file is cut short");
+        assertRejected("{\n'queue':'q','codec':'string'\n}\n", "Each object must end on the line where it begins");
+        for (String lines : List.of(
+                QUEUE + ELEMENT.replace("}", "") + ELEMENT,
+                QUEUE + ELEMENT.replace("}", "},") + ELEMENT,
+                QUEUE + ELEMENT.strip() + ",")) {
+            assertThatThrownBy(() -> load(lines, false))
+                    .hasMessageContaining("line 2: invalid JSON")
+                    .hasMessageNotContaining("cut short");
+        }
+    }
+
+    @Test
+    void pausedQueueIsLoadedPausedAndReported() throws IOException {
+        assertThat(load(QUEUE.replace("}", ",'paused':true}") + ELEMENT, false))
+                .contains("queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
+        assertThat(queue("q").poll()).isNull();
+        queue("q").admin().resume();
+        assertThat(queue("q").poll()).isEqualTo("a");
+    }
+
     private DistributedQueue<String> queue(String name) {
         return node.queue(name, Codecs.string());
     }

@@ -315,7 +315,7 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
             return handle(write);
         } else if (request instanceof Request.Read read) {
             Answer answer = state.query(read.query());
-            List<byte[]> found = answer instanceof Answer.Elements elements
+            List<byte[]> found = answer instanceof Answer.WithBodies elements
                     ? bodies(elements.queue(), elements.sequences())
                     : List.of();
             return new Response.Answered(read.read(), answer, found, state.appliedIndex());

@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
@@ -55,7 +56,8 @@ public final class Samples {
     }
 
     public Action action() {
-        return switch (random.nextInt(20)) {
+        return switch (random.nextInt(23)) {
+            case 20, 21, 22 -> element();
             case 14, 15, 16, 17, 18 -> delivery();
             case 19 -> new CompositeAction.Idempotent(text(), number(), random.nextBoolean() ? offer() : atomically());
             case 0 -> new CatalogAction.CreateQueue(queueSettings());
@@ -87,6 +89,27 @@ public final class Samples {
             case 6 -> new DeliveryAction.Redrive(text(), random.nextInt());
             default -> atomically();
         };
+    }
+
+    private Action element() {
+        return switch (random.nextInt(5)) {
+            case 0 -> new ElementAction.Delete(text(), number());
+            case 1 -> new ElementAction.Retry(text(), number());
+            case 2 -> new ElementAction.DeliverNow(text(), number());
+            case 3 -> new ElementAction.Move(text(), number(), number(), text(), bytes());
+            default -> new ElementAction.Pause(text(), random.nextBoolean());
+        };
+    }
+
+    private Answer.Item item() {
+        return new Answer.Item(
+                number(),
+                pick(ElementState.values()),
+                random.nextInt(),
+                number(),
+                number(),
+                random.nextBoolean() ? null : name(),
+                random.nextBoolean() ? null : text());
     }
 
     private Action offer() {
@@ -126,7 +149,11 @@ public final class Samples {
     }
 
     public Query query() {
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(11)) {
+            case 9 -> new Query.Paused(text());
+            case 10 ->
+                new Query.Listing(
+                        text(), random.nextBoolean() ? null : pick(ElementState.values()), number(), random.nextInt());
             case 7 -> new Query.Deliveries(text());
             case 8 -> new Query.DeadLetters(text(), number(), random.nextInt());
             case 0 -> new Query.QueueSize(text());
@@ -140,7 +167,8 @@ public final class Samples {
     }
 
     public Answer answer() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
+            case 8 -> new Answer.Listing(number(), list(this::item), number());
             case 6 ->
                 new Answer.Deliveries(
                         text(),

@@ -1,10 +1,12 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.ElementState;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A naive reference model of one queue and its dead letters. It scans every element on every entry. */
 final class DeliveryModel {
@@ -29,6 +31,7 @@ final class DeliveryModel {
     long polled;
     long cleared;
     long offered;
+    boolean paused;
 
     DeliveryModel(int maxDeliveries, boolean strict, long capacity) {
         this.maxDeliveries = maxDeliveries;
@@ -84,6 +87,9 @@ final class DeliveryModel {
     }
 
     private boolean isBlocked(boolean dead) {
+        if (paused && !dead) {
+            return true;
+        }
         return strict
                 && !dead
                 && elements.values().stream()
@@ -188,6 +194,65 @@ final class DeliveryModel {
             count++;
         }
         return count;
+    }
+
+    /** The element that an operator addresses through the queue, or through its dead-letter queue. */
+    private @Nullable Element find(boolean dead, long sequence) {
+        Element element = elements.get(sequence);
+        return element == null || (dead && !element.dead) ? null : element;
+    }
+
+    boolean delete(boolean dead, long sequence) {
+        if (find(dead, sequence) == null) {
+            return false;
+        }
+        elements.remove(sequence);
+        cleared++;
+        return true;
+    }
+
+    boolean retry(long sequence) {
+        Element element = find(true, sequence);
+        if (element == null || element.status == Status.IN_FLIGHT || present() >= capacity) {
+            return false;
+        }
+        elements.put(sequence, new Element());
+        return true;
+    }
+
+    boolean deliverNow(boolean dead, long sequence) {
+        Element element = elements.get(sequence);
+        if (element == null || element.dead != dead || state(element) != ElementState.DELAYED) {
+            return false;
+        }
+        element.status = Status.READY;
+        return true;
+    }
+
+    /** Moves an element to the end of the queue. Returns its new sequence, or 0. */
+    long move(boolean dead, long sequence) {
+        Element element = find(dead, sequence);
+        if (element == null || (element.dead && present() >= capacity)) {
+            return 0;
+        }
+        delete(dead, sequence);
+        offer(1, 0);
+        return tail - 1;
+    }
+
+    List<Long> list(ElementState wanted) {
+        return elements.entrySet().stream()
+                .filter(entry -> wanted == (entry.getValue().dead ? ElementState.DEAD : state(entry.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static ElementState state(Element element) {
+        return switch (element.status) {
+            case READY -> ElementState.READY;
+            case IN_FLIGHT -> ElementState.IN_FLIGHT;
+            case DELAYED, RETURNED -> ElementState.DELAYED;
+        };
     }
 
     void clear(boolean dead) {

@@ -3,6 +3,7 @@ package io.ngrid.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
@@ -10,6 +11,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
@@ -41,7 +43,8 @@ class DeliveryModelTest {
         boolean strict = random.nextInt(3) == 0;
         long capacity = random.nextBoolean() ? Long.MAX_VALUE : 6;
         TestGrid grid = TestGrid.withSession();
-        grid.upgradeTo(FeatureLevel.DELIVERIES);
+        boolean withOperator = random.nextBoolean();
+        grid.upgradeTo(withOperator ? FeatureLevel.ELEMENTS : FeatureLevel.DELIVERIES);
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
                 .with(new DeliverySettings(maxDeliveries, null, null, strict, null))));
         DeliveryModel model = new DeliveryModel(maxDeliveries, strict, capacity);
@@ -58,7 +61,11 @@ class DeliveryModelTest {
                 grid.apply(EntryKind.TICK, new byte[0]);
             }
             model.entry(grid.now(), false);
-            step(random, grid, model, held);
+            if (withOperator && random.nextInt(4) == 0) {
+                operate(random, grid, model);
+            } else {
+                step(random, grid, model, held);
+            }
             check(grid, model);
             if (random.nextInt(10) == 0) {
                 GridState recovered = StateCodecTest.read(StateCodecTest.write(grid.state));
@@ -99,6 +106,59 @@ class DeliveryModelTest {
         } else {
             grid.run(new QueueAction.Poll("q", 0));
         }
+    }
+
+    private static void operate(Random random, TestGrid grid, DeliveryModel model) {
+        boolean dead = random.nextInt(5) == 0;
+        String queue = dead ? "q.dlq" : "q";
+        List<Long> candidates = model.list(ElementState.values()[random.nextInt(ElementState.values().length)]);
+        long sequence = candidates.isEmpty() ? random.nextInt(20) : candidates.get(random.nextInt(candidates.size()));
+        switch (random.nextInt(5)) {
+            case 0 ->
+                assertThat(grid.run(new ElementAction.Delete(queue, sequence)))
+                        .isEqualTo(new Result.Flag(model.delete(dead, sequence)));
+            case 1 ->
+                expect(grid.run(new ElementAction.Retry(queue, sequence)), model.retry(sequence), new Result.Done());
+            case 2 ->
+                expect(
+                        grid.run(new ElementAction.DeliverNow(queue, sequence)),
+                        model.deliverNow(dead, sequence),
+                        new Result.Done());
+            case 3 -> {
+                long moved = model.move(dead, sequence);
+                long created = grid.state.queues().get("q").get().created();
+                expect(
+                        grid.run(new ElementAction.Move(queue, created, sequence, "q", new byte[1])),
+                        moved > 0,
+                        new Result.Count(moved));
+            }
+            default -> {
+                model.paused = random.nextInt(3) == 0;
+                assertThat(grid.run(new ElementAction.Pause("q", model.paused))).isEqualTo(new Result.Done());
+            }
+        }
+    }
+
+    private static void expect(Result result, boolean allowed, Result success) {
+        if (allowed) {
+            assertThat(result).isEqualTo(success);
+        } else {
+            assertThat(result)
+                    .isInstanceOfSatisfying(
+                            Result.Failed.class,
+                            failed -> assertThat(failed.reason()).isEqualTo(Result.Reason.WRONG_STATE));
+        }
+    }
+
+    /** Reads all pages of two elements. */
+    private static List<Long> list(TestGrid grid, ElementState state) {
+        List<Long> all = new ArrayList<>();
+        for (long next = 0; next != Answer.Listing.END; ) {
+            Answer.Listing page = (Answer.Listing) grid.state.query(new Query.Listing("q", state, next, 2));
+            all.addAll(page.sequences());
+            next = page.next();
+        }
+        return all;
     }
 
     private static void receive(
@@ -147,6 +207,9 @@ class DeliveryModelTest {
     private static void check(TestGrid grid, DeliveryModel model) {
         assertThat(browse(grid, "q")).isEqualTo(model.ready(false));
         assertThat(browse(grid, "q.dlq")).isEqualTo(model.ready(true));
+        for (ElementState state : ElementState.values()) {
+            assertThat(list(grid, state)).as("%s", state).isEqualTo(model.list(state));
+        }
         assertThat(grid.state.nextDeadline()).isEqualTo(model.nextDeadline());
         QueueCounts counts = grid.state.counts(grid.state.queues().get("q").get());
         assertThat(counts.ready() + counts.inFlight() + counts.waiting() + counts.dead())

@@ -10,6 +10,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -102,7 +103,12 @@ final class PreservedState {
             same("DeliverySettings.maxDeliveries", s -> queue(s).maxDeliveries(), 7),
             same("DeliverySettings.elementTtl", s -> hours(queue(s).ttlNanos()), 100),
             same("DeliverySettings.capacityBytes", s -> queue(s).hasRoom(1, 4_999), false),
-            same("DeliverySettings.strict", s -> queue(s).isBlocked(), true),
+            same(
+                    "DeliverySettings.strict",
+                    s -> queue(s).with(queue(s).deliveries().paused(false)).isBlocked(),
+                    true),
+            same("DeliveryState.paused", s -> queue(s).deliveries().paused(), true),
+            same("DeliveryState.paused", s -> letters(s).deliveries().paused(), false),
             same("DeliverySettings.deadLetters", s -> letters(s).size(), 1),
             same("QueueState.deadLetters", s -> queue(s).deadLetters(), "failed"),
             same("QueueState.origin", s -> letters(s).origin(), "q"),
@@ -203,6 +209,7 @@ final class PreservedState {
         grid.run(new DeliveryAction.Receive("q", 1, HOUR));
         grid.run(new DeliveryAction.Redrive("q", 1));
         grid.run(new CatalogAction.DefineQueue(QUEUE, true));
+        grid.run(new ElementAction.Pause("q", true));
         return grid;
     }
 

@@ -98,7 +98,8 @@ class PreservedStateTest {
                 .mapToObj(i -> start("node-" + i, i, 0, 1, 2))
                 .toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
-                .isEqualTo("loaded: queue q = 7, queue failed = 1, map m = 3, producers = 3");
+                .isEqualTo("loaded: queue q = 7, queue failed = 1, map m = 3, producers = 3; "
+                        + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
         for (NodeView node : cluster) {
             verify(node, Row::online);
         }

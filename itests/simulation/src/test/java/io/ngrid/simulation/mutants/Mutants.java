@@ -473,6 +473,24 @@ public final class Mutants {
                     "return Math.max(served, announcedFlushedIndex);",
                     "return served;"),
             Mutant.of(
+                    "77",
+                    "a move copies the element",
+                    NODE + "state/ElementExecution.java",
+                    "remove(holder, sequence);",
+                    ""),
+            Mutant.of(
+                    "78",
+                    "a paused queue still delivers",
+                    NODE + "state/queue/QueueState.java",
+                    "return deliveries.paused()",
+                    "return false"),
+            Mutant.of(
+                    "79",
+                    "a pause is left out of the checkpoint",
+                    NODE + "state/checkpoint/QueueCodec.java",
+                    "block.bool(true);",
+                    "block.bool(false);"),
+            Mutant.of(
                     "49",
                     "half of a batch is skipped if not all offers fit",
                     NODE + "state/Execution.java",

@@ -43,6 +43,9 @@ public final class JsonLinesReader {
     private long lines;
     private boolean empty = true;
 
+    /** Whether the current line ends with a line break, which only the last one can lack. */
+    private boolean terminated;
+
     /** The current queue or map, as in {@code queue orders}. */
     private @Nullable String section;
 
@@ -117,16 +120,22 @@ public final class JsonLinesReader {
             }
             line.append((char) c);
         }
+        terminated = c == '\n';
         return line.toString();
     }
 
-    private static JsonMembers parse(String line) {
+    private JsonMembers parse(String line) {
         try {
             return new JsonMembers(line);
         } catch (IllegalArgumentException e) {
-            throw line.startsWith("{") && !line.stripTrailing().endsWith("}")
+            boolean unclosed = JsonReader.isUnexpectedEnd(e);
+            // A cut inside a word such as true is reported as an unknown token.
+            if (!terminated && (unclosed || (line.startsWith("{") && !line.contains("}")))) {
+                throw new IllegalArgumentException(e.getMessage() + ". The file is cut short", e);
+            }
+            throw unclosed
                     ? new IllegalArgumentException(
-                            e.getMessage() + ". The file is cut short, or an object spans several lines", e)
+                            e.getMessage() + ". Each object must end on the line where it begins", e)
                     : e;
         }
     }

@@ -73,6 +73,12 @@ final class JsonReader {
         }
     }
 
+    /** Whether {@link #object} failed because the text ends inside the object. Jackson has no one exception type for this. */
+    static boolean isUnexpectedEnd(IllegalArgumentException failure) {
+        return failure.getCause() instanceof JsonProcessingException cause
+                && cause.getOriginalMessage().startsWith("Unexpected end-of-input");
+    }
+
     /** Jackson rejects an escaped lone surrogate in a member name, but an exported map can have one in a key. */
     private static String unescapeSurrogates(String text) {
         return SURROGATE_ESCAPE

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiredBelow the TTL has expired for all lower sequences
  * @param offerTimes the offer times
  * @param sizes element sizes, if the queue has a capacity in bytes
- * @param paused whether an operator has stopped polls and receives [Q23]
+ * @param paused whether an operator has stopped polls and receives [Q24]
  */
 public record DeliveryState(
         SequenceSet early,

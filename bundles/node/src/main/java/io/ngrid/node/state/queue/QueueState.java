@@ -92,7 +92,7 @@ public record QueueState(
     }
 
     /**
-     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q23], or strict and blocked by an unfinished
+     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q24], or strict and blocked by an unfinished
      * delivery [Q6].
      */
     public long available() {

@@ -121,7 +121,7 @@ class ActionLimitsTest {
                 .isFalse();
     }
 
-    /** Queue {@code q} has a dead letter, an element in flight and a ready one. Map {@code m} has key {@code a}. */
+    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a}. */
     private static final class Cluster {
         final LeaderScript script = LeaderScript.ready();
         long sequence;
@@ -136,6 +136,7 @@ class ActionLimitsTest {
             run(new DeliveryAction.Reject(new DeliveryRef("q", 3, 1, 1), "why"));
             run(new CatalogAction.CreateQueue(QueueSettings.of("other", "bytes")));
             run(new QueueAction.Offer("other", BODY));
+            run(new QueueAction.OfferDelayed("other", BODY, MINUTE));
             run(new CatalogAction.CreateMap(ActionTable.MAP));
             run(ActionTable.put('a', 100));
         }
@@ -212,7 +213,10 @@ class ActionLimitsTest {
                 }
             }
             Result result = lastResult();
-            assertThat(result).isNotInstanceOf(Result.Failed.class);
+            if (result instanceof Result.Failed failed) {
+                assertThat(failed.message()).endsWith("does not fit, because queue q is full");
+                return true;
+            }
             return result.equals(new Result.Flag(false))
                     || result.equals(new Result.Count(0))
                     || (result instanceof Result.Redriven page && page.count() == 0)

@@ -15,6 +15,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
@@ -126,7 +127,13 @@ final class ActionTable {
                     6,
                     new RestoreAction.MergeProducers(
                             List.of(new SavedProducer("p", 7, "q", new Result.Flag(true), MINUTE))),
-                    DISK));
+                    DISK),
+            row("delete-element", 7, new ElementAction.Delete("q", 2)),
+            row("retry-element", 7, new ElementAction.Retry("q", 1), CAPACITY, CAPACITY_BYTES),
+            row("deliver-element", 7, new ElementAction.DeliverNow("other", 2)),
+            row("move-element", 7, new ElementAction.Move("q", 3, 1, "q", BODY.get(0)), DISK, CAPACITY, CAPACITY_BYTES),
+            row("pause", 7, new ElementAction.Pause("q", true)),
+            row("resume", 7, new ElementAction.Pause("q", false)));
 
     private ActionTable() {}
 
