@@ -249,6 +249,7 @@ final class DeliveryModel {
 
     private static ElementState state(Element element) {
         return switch (element.status) {
+            case BLOCKED -> throw new AssertionError("this model has no ordering keys");
             case READY -> ElementState.READY;
             case IN_FLIGHT -> ElementState.IN_FLIGHT;
             case DELAYED, RETURNED -> ElementState.DELAYED;
