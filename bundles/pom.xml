@@ -25,6 +25,7 @@
     <module>nqueue-storage</module>
     <module>node</module>
     <module>services</module>
+    <module>json</module>
     <module>management</module>
     <module>shell</module>
     <module>metrics</module>
@@ -167,6 +168,7 @@ Import-Package: ${ngrid-imports}, *
               <!-- Only the packages that users program against. -->
               <sourceFileIncludes>
                 <include>io/ngrid/api/*.java</include>
+                <include>io/ngrid/json/*.java</include>
                 <include>io/ngrid/management/*.java</include>
                 <include>io/ngrid/node/*.java</include>
                 <include>io/ngrid/spi/view/*.java</include>

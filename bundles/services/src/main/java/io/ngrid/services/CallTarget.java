@@ -1,11 +1,22 @@
 package io.ngrid.services;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.NGridNode;
+import java.util.List;
 
 /** The receiver of proxied calls, resolved per node. */
 interface CallTarget {
     /** Returns the object on the given node, without blocking. */
     Object resolve(NGridNode node);
+
+    /**
+     * Waits for the codecs that are services, and returns them; see {@link ServiceCodec#await}.
+     *
+     * @throws io.ngrid.api.NotExecutedException if the deadline passes
+     */
+    default List<Codec<?>> awaitCodecs(NGridNode node, long deadlineNanos) throws InterruptedException {
+        return List.of();
+    }
 
     /** Returns the name of the queue or map, which is available without a node. */
     String name();

@@ -16,27 +16,30 @@ import org.osgi.framework.wiring.BundleWiring;
  */
 record ClientBundle(String bundle, ClassLoader loader) {
     static ClientBundle of(Bundle bundle) {
-        return new ClientBundle(
-                bundle.getSymbolicName() + " [" + bundle.getBundleId() + "]",
-                bundle.adapt(BundleWiring.class).getClassLoader());
+        return new ClientBundle(describe(bundle), bundle.adapt(BundleWiring.class).getClassLoader());
+    }
+
+    static String describe(Bundle bundle) {
+        return bundle.getSymbolicName() + " [" + bundle.getBundleId() + "]";
     }
 
     /**
-     * Creates the codec that the settings name.
+     * Creates the codec that the settings name. The service of a codec that is not built in need not exist yet.
      *
-     * @throws CodecException if the codec is unknown or a class is not visible to the bundle
+     * @throws CodecException if a class is not visible to the bundle
      */
-    Codec<?> codec(String name, List<String> classes) {
+    Codec<?> codec(String name, List<String> entries, CodecRegistry services) {
         return switch (name) {
             case "bytes" -> Codecs.bytes();
             case "string" -> Codecs.string();
-            case "kryo" ->
-                Codecs.kryo(loader, classes.stream().map(this::resolve).toArray(Class<?>[]::new));
-            default ->
-                throw new CodecException("codec " + name
-                        + " is a custom codec that is available only to the application that defines it; a service supports "
-                        + SettingsFile.CODEC.allowed());
+            // Under the recorded names, so that a rename in the file is not mistaken for a reordering.
+            case "kryo" -> Codecs.withClassNames(Codecs.kryo(loader, resolve(entries).toArray(Class<?>[]::new)), ClassEntry.stored(entries));
+            default -> ServiceCodec.of(services, name, resolve(entries), false);
         };
+    }
+
+    private List<Class<?>> resolve(List<String> entries) {
+        return entries.stream().<Class<?>>map(this::resolve).toList();
     }
 
     private Class<?> resolve(String entry) {

@@ -28,7 +28,7 @@ final class GridServiceFactory implements ServiceFactory<Object> {
 
     Object serviceFor(ClientBundle client) {
         Class<?> type = object.kind().service();
-        OpenObject<?> target = new OpenObject<>(object, client);
+        OpenObject<?> target = new OpenObject<>(object, client, nodes.codecs());
         nodes.register(target);
         return Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, new RetryingInvocationHandler(target, nodes));

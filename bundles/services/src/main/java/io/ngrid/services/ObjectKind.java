@@ -25,6 +25,11 @@ abstract class ObjectKind<S> {
     static final ObjectKind<QueueSettings> QUEUE = new QueueKind();
     static final ObjectKind<MapSettings> MAP = new MapKind();
 
+    /** Creates the codecs of one bundle. */
+    interface CodecSource {
+        Codec<?> codec(String name, List<String> classes, boolean forKeys);
+    }
+
     private final String label;
     private final Class<?> service;
 
@@ -62,9 +67,9 @@ abstract class ObjectKind<S> {
      * Opens the object on a node, with codecs for one bundle. Class lists come from the file if there is one, so that a
      * bundle with a shorter list than the cluster's still works.
      *
-     * @throws CodecException if the settings name an unknown codec or a class that is not visible to the bundle
+     * @throws CodecException if the settings name a class that is not visible to the bundle
      */
-    abstract Object open(NGridNode node, S settings, @Nullable S file, ClientBundle client);
+    abstract Object open(NGridNode node, S settings, @Nullable S file, CodecSource codecs);
 
     /** Creates the object in the cluster or extends its classes. Blocks until the cluster responds. */
     abstract void create(NGridNode node, S settings);
@@ -91,17 +96,6 @@ abstract class ObjectKind<S> {
                 .skip(cluster.size())
                 .forEach(entry -> effective.add(ClassEntry.of(entry).stored()));
         return effective;
-    }
-
-    /**
-     * Creates a bundle's codec under the recorded class names, so that a rename in the file is not mistaken for a
-     * reordering.
-     */
-    private static Codec<?> codec(ClientBundle client, String name, List<String> entries) {
-        Codec<?> codec = client.codec(name, entries);
-        return codec.registeredClassNames().isEmpty()
-                ? codec
-                : Codecs.withClassNames(codec, ClassEntry.stored(entries));
     }
 
     private static final class QueueKind extends ObjectKind<QueueSettings> {
@@ -136,9 +130,9 @@ abstract class ObjectKind<S> {
         }
 
         @Override
-        Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, ClientBundle client) {
+        Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, CodecSource codecs) {
             QueueSettings classSource = file != null && file.codec().equals(settings.codec()) ? file : settings;
-            return node.queue(stored(settings), codec(client, settings.codec(), classSource.classes()));
+            return node.queue(stored(settings), codecs.codec(settings.codec(), classSource.classes(), false));
         }
 
         @Override
@@ -218,13 +212,13 @@ abstract class ObjectKind<S> {
         }
 
         @Override
-        Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, ClientBundle client) {
+        Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, CodecSource codecs) {
             MapSettings keys = file != null && file.keyCodec().equals(settings.keyCodec()) ? file : settings;
             MapSettings values = file != null && file.valueCodec().equals(settings.valueCodec()) ? file : settings;
             return node.map(
                     stored(settings),
-                    codec(client, settings.keyCodec(), keys.keyClasses()).forKeys(),
-                    codec(client, settings.valueCodec(), values.valueClasses()));
+                    codecs.codec(settings.keyCodec(), keys.keyClasses(), true),
+                    codecs.codec(settings.valueCodec(), values.valueClasses(), false));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
@@ -9,6 +10,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueConsumer;
+import java.lang.ref.Reference;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class RetryingInvocationHandler implements InvocationHandler {
     private static final long FOREVER = Long.MAX_VALUE / 2;
     private static final Duration MAX_TIMEOUT = Duration.ofNanos(FOREVER);
+
+    /** The methods that work while the service of a codec is missing. */
+    private static final Set<String> WITHOUT_CODEC = Set.of("size", "sizeAsLong", "isEmpty", "remainingCapacity", "clear", "redrive", "resume", "pause", "isPaused", "isStrictlyOrdered");
 
     private final CallTarget target;
     private final CurrentNode nodes;
@@ -96,7 +101,10 @@ final class RetryingInvocationHandler implements InvocationHandler {
         }
         AsyncCall call = new AsyncCall(
                 nodes,
-                node -> (CompletableFuture<?>) Objects.requireNonNull(invokeOn(node, method, args)),
+                node -> {
+                    awaitCodecs(node, method, System.nanoTime());
+                    return (CompletableFuture<?>) Objects.requireNonNull(invokeOn(node, method, args));
+                },
                 timeoutNanos(method, policy, args));
         nodes.submit(call, null);
         return call.result();
@@ -141,8 +149,10 @@ final class RetryingInvocationHandler implements InvocationHandler {
         try {
             while (true) {
                 NGridNode node;
+                List<Codec<?>> codecs;
                 try {
                     node = nodes.await(failed, deadline);
+                    codecs = awaitCodecs(node, method, deadline);
                 } catch (InterruptedException e) { // nothing has been sent
                     if (interruptible) {
                         throw e;
@@ -161,6 +171,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
                     if (interruptible && !policy.hasTimeoutParameter()) { // put and take: only each attempt is bounded
                         deadline = System.nanoTime() + nodes.operationTimeoutNanos();
                     }
+                } finally {
+                    Reference.reachabilityFence(codecs);
                 }
             }
         } finally {
@@ -168,6 +180,10 @@ final class RetryingInvocationHandler implements InvocationHandler {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private List<Codec<?>> awaitCodecs(NGridNode node, Method method, long deadline) throws InterruptedException {
+        return WITHOUT_CODEC.contains(method.getName()) ? List.of() : target.awaitCodecs(node, deadline);
     }
 
     @SuppressWarnings("unchecked")
@@ -239,6 +255,11 @@ final class RetryingInvocationHandler implements InvocationHandler {
                 } catch (IllegalAccessException e) {
                     throw new IllegalStateException(method + " is not accessible", e);
                 }
+            }
+
+            @Override
+            public List<Codec<?>> awaitCodecs(NGridNode node, long deadlineNanos) throws InterruptedException {
+                return target.awaitCodecs(node, deadlineNanos);
             }
 
             @Override

@@ -9,6 +9,7 @@ import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
@@ -16,7 +17,8 @@ import org.osgi.service.metatype.annotations.Option;
 
 /** Defines and parses the keys of the queue and map configuration files. */
 final class SettingsFile {
-    static final Value<String> CODEC = Value.oneOf("string", "bytes", "kryo");
+    private static final String CODECS = "string, bytes, kryo, json, or the name of a codec service";
+    private static final Value<String> CODEC = Value.text(CODECS).map(SettingsFile::codec);
     private static final Value<List<String>> CLASSES = Value.list(
             "class names separated by commas, such as com.acme.Order, com.acme.Order$Line, com.acme.Line[];"
                     + " for a class that was renamed or moved: com.acme.Order = com.acme.orders.Order",
@@ -46,15 +48,14 @@ final class SettingsFile {
         String name();
 
         @AttributeDefinition(
-                description = "Codec of the elements.",
-                options = {@Option("string"), @Option("bytes"), @Option("kryo")})
+                description = "Codec of the elements: " + CODECS + ".")
         String codec() default "string";
 
         @AttributeDefinition(
                 required = false,
                 description =
-                        "For codec kryo: class names, separated by commas. Classes are identified by position, so only"
-                                + " append. For a renamed or moved class, write: old name = new name.")
+                        "Class names, separated by commas; for codec json, the element type first. Only"
+ + " append. For a renamed or moved class, write: old name = new name.")
         String classes() default "";
 
         @AttributeDefinition(required = false, description = "Maximum number of elements; empty for no limit.")
@@ -107,26 +108,24 @@ final class SettingsFile {
 
         @AttributeDefinition(
                 name = "key.codec",
-                description = "Codec of the keys.",
-                options = {@Option("string"), @Option("bytes"), @Option("kryo")})
+                description = "Codec of the keys: " + CODECS + ".")
         String key_codec() default "string";
 
         @AttributeDefinition(
                 name = "key.classes",
                 required = false,
-                description = "For key codec kryo: class names, separated by commas; append only.")
+                description = "Class names for the key codec, separated by commas; append only.")
         String key_classes() default "";
 
         @AttributeDefinition(
                 name = "value.codec",
-                description = "Codec of the values.",
-                options = {@Option("string"), @Option("bytes"), @Option("kryo")})
+                description = "Codec of the values: " + CODECS + ".")
         String value_codec() default "string";
 
         @AttributeDefinition(
                 name = "value.classes",
                 required = false,
-                description = "For value codec kryo: class names, separated by commas; append only.")
+                description = "Class names for the value codec, separated by commas; append only.")
         String value_classes() default "";
 
         @AttributeDefinition(
@@ -172,6 +171,16 @@ final class SettingsFile {
         return new MapSettings(required(name, file), keyCodec, keyClasses, valueCodec, valueClasses, ttl);
     }
 
+    /** Whether a name, in any letter case, is that of a codec that needs no service. */
+    static boolean isBuiltIn(String codec) {
+        return List.of("string", "bytes", "kryo").contains(codec.toLowerCase(Locale.ROOT));
+    }
+
+    /** NGrid's own codecs may be written in any letter case. */
+    private static String codec(String name) {
+        return isBuiltIn(name) || name.equalsIgnoreCase("json") ? name.toLowerCase(Locale.ROOT) : Names.check("codec", name);
+    }
+
     private static Value<String> name(String what) {
         return Value.text(NAME_ALLOWED).map(name -> Names.check(what, name));
     }
@@ -185,8 +194,8 @@ final class SettingsFile {
 
     private static List<String> classes(ConfigFile file, String key, String codecKey, String codec) {
         List<String> classes = file.read(key, CLASSES, List.of());
-        if (!classes.isEmpty() && !codec.equals("kryo")) {
-            throw file.refused(key, String.join(", ", classes), "only with " + codecKey + " = kryo");
+        if (!classes.isEmpty() && (codec.equals("string") || codec.equals("bytes"))) {
+            throw file.refused(key, String.join(", ", classes), "only with " + codecKey + " = kryo, json or a codec service");
         }
         for (String entry : classes) {
             if (!ClassEntry.isValid(entry)) {

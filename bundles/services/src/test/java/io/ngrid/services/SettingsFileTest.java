@@ -82,7 +82,7 @@ class SettingsFileTest {
                 "capacity | ten | a whole number from 1",
                 "capacity | 0 | a whole number from 1",
                 "capacity | 99999999999999999999 | a whole number from 1",
-                "codec | json | string, bytes, kryo",
+                "codec | a/b | string, bytes, kryo, json, or the name of a codec service",
                 "full.policy | block | reject, drop-oldest",
                 "classes | com.acme.Order | only with codec = kryo",
                 "name | a/b | 1 to 128 characters",
@@ -92,6 +92,13 @@ class SettingsFileTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith("/opt/karaf/etc/io.ngrid.queue-orders.cfg: " + key + " = " + value
                         + " is not allowed; allowed: " + allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KRYO, kryo", "Json, json", "acme.Money, acme.Money"})
+    void acceptsClassesWithAnyCodecThatMayNeedThem(String written, String codec) {
+        assertThat(SettingsFile.queue(file("name", "orders", "codec", written, "classes", "com.acme.Order")))
+                .isEqualTo(QueueSettings.of("orders", codec).withClasses(List.of("com.acme.Order")));
     }
 
     @Test

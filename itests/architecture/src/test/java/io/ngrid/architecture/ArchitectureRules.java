@@ -38,6 +38,7 @@ record ArchitectureRules(String base) {
             Map.entry("storage", List.of("api", "spi")),
             Map.entry("node", List.of("api", "spi")),
             Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it embeds copies of both
+            Map.entry("json", List.of("api")),
             Map.entry("management", List.of("api", "spi")),
             Map.entry("shell", List.of("api", "spi")),
             Map.entry("metrics", List.of("api", "spi")),

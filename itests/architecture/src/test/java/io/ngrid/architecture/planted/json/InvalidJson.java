@@ -1,0 +1,8 @@
+package io.ngrid.architecture.planted.json;
+
+import io.ngrid.architecture.planted.spi.InvalidSpi;
+
+/** Has a dependency that is forbidden for services. */
+public class InvalidJson {
+    public InvalidSpi spi;
+}
