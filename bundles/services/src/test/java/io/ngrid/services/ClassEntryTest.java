@@ -43,7 +43,7 @@ class ClassEntryTest {
     @Test
     void renamedClassDecodesDataStoredUnderOldName() {
         @SuppressWarnings("unchecked")
-        Codec<Object> codec = (Codec<Object>) client.codec("kryo", List.of("com.acme.Line = " + TEST_CLASS + "$Line"));
+        Codec<Object> codec = (Codec<Object>) client.codec("kryo", List.of("com.acme.Line = " + TEST_CLASS + "$Line"), new CodecRegistry());
 
         assertThat(codec.decode(codec.encode(new Line("bolt"), 1))).isEqualTo(new Line("bolt"));
     }
@@ -68,7 +68,7 @@ class ClassEntryTest {
 
     @Test
     void reportsMissingClassWithRemedy() {
-        assertThatThrownBy(() -> client.codec("kryo", List.of("com.acme.Gone")))
+        assertThatThrownBy(() -> client.codec("kryo", List.of("com.acme.Gone"), new CodecRegistry()))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("class com.acme.Gone")
                 .hasMessageContaining("shop [7]")
