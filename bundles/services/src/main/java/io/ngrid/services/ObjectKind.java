@@ -163,7 +163,8 @@ abstract class ObjectKind<S> {
                             "dead.letters",
                             deadLetterQueue(file.name(), requested),
                             deadLetterQueue(file.name(), existing))
-                    .compare("order", order(requested), order(existing));
+                    .compare("order", order(requested), order(existing))
+.compare("dedup.window", requested.dedupWindow(), existing.dedupWindow());
         }
 
         private static String deadLetterQueue(String queue, DeliverySettings settings) {

@@ -34,6 +34,8 @@ final class SettingsFile {
     private static final Value<Duration> VALUE_TTL = new Value<>(
                     Value.DURATION.allowed() + ", 1s to 366d", Value.DURATION.reader())
             .map(ttl -> MapSettings.of("any", "string", "string").withTtl(ttl).ttl());
+    private static final Value<Duration> DEDUP_WINDOW = new Value<>(Value.DURATION.allowed() + ", 1s to 366d", Value.DURATION.reader())
+            .map(window -> DeliverySettings.UNSET.withDedupWindow(window).dedupWindow());
     private static final String NAME_ALLOWED = "1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -";
 
     private SettingsFile() {}
@@ -95,6 +97,9 @@ final class SettingsFile {
                 description = "strict: the elements of one receive must be settled before more are delivered.",
                 options = {@Option(NORMAL), @Option(STRICT)})
         String order() default NORMAL;
+
+        @AttributeDefinition(name = "dedup.window", description = "How long the deduplication key of an offer is remembered.")
+        String dedup_window() default "5m";
     }
 
     @ObjectClassDefinition(
@@ -152,12 +157,13 @@ final class SettingsFile {
         Long maxDeliveries = file.read("max.deliveries", DELIVERIES);
         String deadLetters = file.read("dead.letters", name("queue"));
         String order = file.read("order", Value.oneOf(NORMAL, STRICT));
+        Duration dedupWindow = file.read("dedup.window", DEDUP_WINDOW);
         return new DeliverySettings(
                 maxDeliveries == null ? null : maxDeliveries.intValue(),
                 ttl,
                 bytes,
                 order == null ? null : order.equals(STRICT),
-                deadLetters);
+                deadLetters, dedupWindow);
     }
 
     static MapSettings map(ConfigFile file) {

@@ -58,6 +58,11 @@ class SettingsFileTest {
     }
 
     @Test
+    void readsTheDeduplicationWindow() {
+        assertThat(SettingsFile.queue(file("name", "orders", "dedup.window", "2h")).deliveries().dedupWindow()).isEqualTo(Duration.ofHours(2));
+    }
+
+    @Test
     void readsAMap() {
         assertThat(SettingsFile.map(file(
                         "name",
@@ -83,6 +88,8 @@ class SettingsFileTest {
                 "capacity | 0 | a whole number from 1",
                 "capacity | 99999999999999999999 | a whole number from 1",
                 "codec | a/b | string, bytes, kryo, json, or the name of a codec service",
+                "dedup.window | 999ms | a whole number with the unit ms, s, m, h or d, as in 100ms, 1s to 366d",
+                "dedup.window | 367d | a whole number with the unit ms, s, m, h or d, as in 100ms, 1s to 366d",
                 "full.policy | block | reject, drop-oldest",
                 "classes | com.acme.Order | only with codec = kryo",
                 "name | a/b | 1 to 128 characters",

@@ -30,6 +30,10 @@ final class SingleNodeFixture implements AutoCloseable {
         return node;
     }
 
+    CodecRegistry codecs() {
+        return nodes.codecs();
+    }
+
     DistributedQueue<String> queue(String name) {
         return node.queue(name, Codecs.string());
     }

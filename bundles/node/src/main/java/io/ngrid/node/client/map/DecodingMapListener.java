@@ -5,6 +5,7 @@ import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.CodecUnavailableException;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.callback.ListenerThread;
@@ -98,6 +99,9 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
             V value = payloads.decodeValue(valueBytes);
             return () -> listener.onPut(key, value, change.index());
         } catch (CodecException e) {
+            if (CodecUnavailableException.causeOf(e) != null) {
+                throw e; // the change is intact, and is retried until the codec returns
+            }
             LOG.error(
                     "event=listener_skips map={} index={}: the change cannot be decoded on this node",
                     change.map(),

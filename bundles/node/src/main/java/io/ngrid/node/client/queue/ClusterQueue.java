@@ -435,11 +435,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private Batch<E> batch(WriteResult response) {
         List<Long> sequences = Failures.expect(Result.Polled.class, response).sequences();
+        ElementDecoder<E> decoder = this::decode;
         Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>());
         for (int i = 0; i < sequences.size(); i++) {
             byte[] body = response.bodies().get(i);
             try {
-                batch.elements().add(decode(body, sequences.get(i), "taken"));
+                batch.elements().add(decoder.decodeRemoved(body, sequences.get(i)));
             } catch (CodecException e) {
                 batch.undecodable().add(new DeadLetters.Letter(body, e));
             }

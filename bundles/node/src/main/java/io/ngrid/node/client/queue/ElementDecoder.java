@@ -1,6 +1,9 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.api.consumer.CodecUnavailableException;
+import java.util.Objects;
+
 
 /** Decodes the body of a queue element. */
 @FunctionalInterface
@@ -13,4 +16,26 @@ interface ElementDecoder<E> {
      * @throws CodecException if this node cannot decode it
      */
     E decode(byte[] body, long sequence, String disposition);
+
+    /** A removed element cannot be put back, so this waits for a codec whose service has gone away during the poll. */
+    @SuppressWarnings("unchecked") // the codec of this queue decodes it
+    default E decodeRemoved(byte[] body, long sequence) {
+        try {
+            return decode(body, sequence, "taken");
+        } catch (CodecException e) {
+            CodecUnavailableException unavailable = CodecUnavailableException.causeOf(e);
+            if (unavailable == null) {
+                throw e;
+            }
+            try {
+                return (E) Objects.requireNonNull(unavailable.awaitElement(), "the codec returned null");
+            } catch (Throwable again) { // the caller keeps the element as a dead letter
+                if (again instanceof InterruptedException) {
+                    Thread.currentThread().interrupt();
+                }
+                e.addSuppressed(again);
+                throw e;
+            }
+        }
+    }
 }

@@ -5,6 +5,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.CodecUnavailableException;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
@@ -154,6 +155,11 @@ final class QueueReceiver<E> {
                         consumer.delivered(now, leaseNanos)));
                 guard.onDecoded();
             } catch (CodecException e) {
+                CodecUnavailableException unavailable = CodecUnavailableException.causeOf(e);
+                if (unavailable != null) {
+                    releaseBatch(received);
+                    throw unavailable;
+                }
                 if (wasInterrupted(e)) {
                     nackBatch(received, sequence, e);
                     throw new InterruptedException(
@@ -193,6 +199,13 @@ final class QueueReceiver<E> {
                             ? new DeliveryAction.Nack(
                                     id, RETRY_DELAY_NANOS, true, DeliveryAction.truncateReason(failure.getMessage()))
                             : new DeliveryAction.Nack(id, 0, false, ""));
+        }
+    }
+
+    /** Returns a batch to the queue without counting an attempt. */
+    private void releaseBatch(Result.Received received) {
+        for (long sequence : received.sequences()) {
+            settle(new DeliveryAction.Nack(new DeliveryRef(queue, received.queue(), sequence, received.receipt()), 0, false, ""));
         }
     }
 
