@@ -35,9 +35,11 @@ final class ApplicationAnnotations extends JacksonAnnotationIntrospector {
     @Override
     protected <A extends Annotation> @Nullable A _findAnnotation(Annotated annotated, Class<A> type) {
         A found = find(annotated, type);
-        if (found instanceof JsonTypeInfo info && (info.use() == JsonTypeInfo.Id.CLASS || info.use() == JsonTypeInfo.Id.MINIMAL_CLASS)) {
-            throw new IllegalArgumentException("@JsonTypeInfo(use = " + info.use() + ") on " + annotated.getName()
-                    + " is not allowed, because " + UnsupportedTypes.NO_CLASS_NAMES + "; use NAME, and list the subtypes");
+        if (found instanceof JsonTypeInfo info
+                && (info.use() == JsonTypeInfo.Id.CLASS || info.use() == JsonTypeInfo.Id.MINIMAL_CLASS)) {
+            throw new IllegalArgumentException(
+                    "@JsonTypeInfo(use = " + info.use() + ") on " + annotated.getName() + " is not allowed, because "
+                            + UnsupportedTypes.NO_CLASS_NAMES + "; use NAME, and list the subtypes");
         }
         return found;
     }
@@ -53,7 +55,8 @@ final class ApplicationAnnotations extends JacksonAnnotationIntrospector {
         } else if (annotated instanceof AnnotatedClass) { // its annotations cannot be listed
             for (ClassLoader loader : loaders(annotated.getRawType())) {
                 Class<?> visible = ForeignJackson.load(type.getName(), loader);
-                Annotation annotation = visible == null ? null : annotated.getAnnotation(visible.asSubclass(Annotation.class));
+                Annotation annotation =
+                        visible == null ? null : annotated.getAnnotation(visible.asSubclass(Annotation.class));
                 if (annotation != null) {
                     return own(annotation, type);
                 }
@@ -118,7 +121,8 @@ final class ApplicationAnnotations extends JacksonAnnotationIntrospector {
         forConstants(type, constants, JsonAlias.class, (alias, index) -> aliases[index] = alias.value());
     }
 
-    private <A extends Annotation> void forConstants(AnnotatedClass type, Enum<?>[] constants, Class<A> wanted, ObjIntConsumer<A> action) {
+    private <A extends Annotation> void forConstants(
+            AnnotatedClass type, Enum<?>[] constants, Class<A> wanted, ObjIntConsumer<A> action) {
         List<String> names = Arrays.stream(constants).map(Enum::name).toList();
         for (AnnotatedField field : type.fields()) {
             A annotation = _findAnnotation(field, wanted);

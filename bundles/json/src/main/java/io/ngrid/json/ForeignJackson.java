@@ -44,7 +44,8 @@ final class ForeignJackson {
     }
 
     private static boolean isJackson(Class<?> type) {
-        return type.getName().startsWith("com.fasterxml.jackson.") || type.getName().startsWith("tools.jackson.");
+        return type.getName().startsWith("com.fasterxml.jackson.")
+                || type.getName().startsWith("tools.jackson.");
     }
 
     static @Nullable Class<?> load(String name, @Nullable ClassLoader loader) {
@@ -92,20 +93,26 @@ final class ForeignJackson {
             try {
                 Object value = attribute.invoke(foreign);
                 if (!Objects.deepEquals(value, attribute.getDefaultValue())) {
-                    values.put(attribute.getName(), convertValue(value, own.getMethod(attribute.getName()).getReturnType()));
+                    values.put(
+                            attribute.getName(),
+                            convertValue(
+                                    value, own.getMethod(attribute.getName()).getReturnType()));
                 }
             } catch (ReflectiveOperationException e) {
-                throw new IllegalArgumentException("the codec's Jackson does not support this value of " + attribute.getName()
-                        + " in @" + own.getSimpleName() + "; remove it, or register a codec of your own", e);
+                throw new IllegalArgumentException(
+                        "the codec's Jackson does not support this value of " + attribute.getName() + " in @"
+                                + own.getSimpleName() + "; remove it, or register a codec of your own",
+                        e);
             }
         }
-        return own.cast(Proxy.newProxyInstance(own.getClassLoader(), new Class<?>[] {own}, (proxy, method, args) -> switch (method.getName()) {
-            case "annotationType" -> own;
-            case "equals" -> proxy == args[0];
-            case "hashCode" -> System.identityHashCode(proxy);
-            case "toString" -> foreign.toString();
-            default -> values.get(method.getName());
-        }));
+        return own.cast(Proxy.newProxyInstance(
+                own.getClassLoader(), new Class<?>[] {own}, (proxy, method, args) -> switch (method.getName()) {
+                    case "annotationType" -> own;
+                    case "equals" -> proxy == args[0];
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    case "toString" -> foreign.toString();
+                    default -> values.get(method.getName());
+                }));
     }
 
     private static Object convertValue(Object value, Class<?> target) throws ReflectiveOperationException {
@@ -123,8 +130,9 @@ final class ForeignJackson {
             if (isJackson(type)) {
                 return Class.forName(type.getName(), false, OWN);
             }
-            throw new IllegalArgumentException("an annotation names " + type.getName() + ", which extends another copy of"
-                    + " Jackson than the codec's; use @JsonCreator and @JsonValue, or register a codec of your own");
+            throw new IllegalArgumentException(
+                    "an annotation names " + type.getName() + ", which extends another copy of"
+                            + " Jackson than the codec's; use @JsonCreator and @JsonValue, or register a codec of your own");
         }
         return value;
     }

@@ -68,14 +68,16 @@ final class JsonCodec<T> implements Codec<T> {
     public byte[] encode(T object) {
         String actual = object.getClass().getName();
         if (!type.isInstance(object)) {
-            throw new CodecException("an object of class " + actual + " cannot be encoded by the json codec for " + type.getName());
+            throw new CodecException(
+                    "an object of class " + actual + " cannot be encoded by the json codec for " + type.getName());
         }
         byte[] bytes = write(object);
         // Jackson writes many objects that it cannot read, and they would become dead letters at the consumer.
         T copy = read(bytes, "an object of class " + actual + " is rejected, because its JSON cannot be decoded");
         if (lostItsClass(object, copy)) {
             throw new CodecException("an object of class " + actual + " is rejected, because it would be decoded as "
-                    + copy.getClass().getName() + "; annotate that class with @JsonTypeInfo(use = NAME), and list the subtypes");
+                    + copy.getClass().getName()
+                    + "; annotate that class with @JsonTypeInfo(use = NAME), and list the subtypes");
         }
         if (keys && !Arrays.equals(bytes, write(copy))) {
             throw new CodecException("a key of class " + actual + " is rejected, because its JSON changes when it is"
@@ -121,7 +123,10 @@ final class JsonCodec<T> implements Codec<T> {
         String reason = cause instanceof JsonProcessingException json ? json.getOriginalMessage() : cause.getMessage();
         String path = cause instanceof JsonMappingException mapping
                 ? mapping.getPath().stream()
-                        .map(step -> "/" + (step.getFieldName() == null ? Integer.toString(step.getIndex()) : step.getFieldName()))
+                        .map(step -> "/"
+                                + (step.getFieldName() == null
+                                        ? Integer.toString(step.getIndex())
+                                        : step.getFieldName()))
                         .collect(Collectors.joining())
                 : "";
         return new CodecException(problem + (path.isEmpty() ? "" : ", at " + path) + ": " + reason, cause);

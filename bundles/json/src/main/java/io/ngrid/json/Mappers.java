@@ -39,12 +39,17 @@ final class Mappers {
                 // After the modules, which would replace it.
                 .typeFactory(new NonLoadingTypeFactory())
                 .registerSubtypes(subtypes)
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .disable(
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                        DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .disable(
+                        SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
                 .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID);
         if (keys) { // so that a property can be added to a key class
-            builder.defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS));
+            builder.defaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS));
         }
         return builder.build();
     }
@@ -57,7 +62,11 @@ final class Mappers {
         private static final long serialVersionUID = 1L;
 
         NonLoadingTypeFactory() {
-            super(new LRUMap<>(16, DEFAULT_MAX_CACHE_SIZE), new TypeParser(null), new TypeModifier[] {new Jdk8TypeModifier()}, null);
+            super(
+                    new LRUMap<>(16, DEFAULT_MAX_CACHE_SIZE),
+                    new TypeParser(null),
+                    new TypeModifier[] {new Jdk8TypeModifier()},
+                    null);
         }
 
         @Override

@@ -45,22 +45,26 @@ final class UnsupportedTypes {
         }
 
         @Override
-        public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean, JsonSerializer<?> serializer) {
+        public JsonSerializer<?> modifySerializer(
+                SerializationConfig config, BeanDescription bean, JsonSerializer<?> serializer) {
             check(bean.getBeanClass());
             return serializer;
         }
 
         @Override
-        public JsonSerializer<?> modifyKeySerializer(SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> serializer) {
+        public JsonSerializer<?> modifyKeySerializer(
+                SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> serializer) {
             check(type.getRawClass());
             return serializer;
         }
 
         @Override
-        public JsonSerializer<?> modifyCollectionSerializer(SerializationConfig config, CollectionType type, BeanDescription bean, JsonSerializer<?> serializer) {
+        public JsonSerializer<?> modifyCollectionSerializer(
+                SerializationConfig config, CollectionType type, BeanDescription bean, JsonSerializer<?> serializer) {
             if (keys && !type.isTypeOrSubTypeOf(List.class)) {
-                throw new IllegalArgumentException("a map key must not contain a " + type.getRawClass().getName()
-                        + ", because equal keys could differ in the order of its elements; use a sorted List");
+                throw new IllegalArgumentException(
+                        "a map key must not contain a " + type.getRawClass().getName()
+                                + ", because equal keys could differ in the order of its elements; use a sorted List");
             }
             return serializer;
         }
@@ -70,13 +74,15 @@ final class UnsupportedTypes {
         private static final long serialVersionUID = 1L;
 
         @Override
-        public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> deserializer) {
+        public JsonDeserializer<?> modifyDeserializer(
+                DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> deserializer) {
             check(bean.getBeanClass());
             return deserializer;
         }
 
         @Override
-        public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer deserializer) {
+        public KeyDeserializer modifyKeyDeserializer(
+                DeserializationConfig config, JavaType type, KeyDeserializer deserializer) {
             check(type.getRawClass());
             return deserializer;
         }

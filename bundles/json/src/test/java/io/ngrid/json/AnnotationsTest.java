@@ -85,7 +85,7 @@ class AnnotationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ByClass", "ByMinimalClass", "Nested", "ClassValue", "ClassKey"})
+    @ValueSource(strings = {"ByClass", "ByMinimalClass", "Nested", "ClassTyped", "ClassKey"})
     void rejectsClassesWhoseDataWouldNameAClass(String sample) {
         for (ClassLoader loader : List.of(SHARED, SEPARATE)) {
             assertThatThrownBy(() -> codec(loader, sample))

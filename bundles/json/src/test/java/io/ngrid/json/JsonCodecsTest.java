@@ -32,7 +32,13 @@ class JsonCodecsTest {
 
     record NewOrder(String note, String customer, Optional<String> coupon) {}
 
-    record Times(Instant instant, LocalDate day, OffsetDateTime offset, ZonedDateTime zoned, Duration duration, BigDecimal price) {}
+    record Times(
+            Instant instant,
+            LocalDate day,
+            OffsetDateTime offset,
+            ZonedDateTime zoned,
+            Duration duration,
+            BigDecimal price) {}
 
     record Holder(Object value) {}
 
@@ -71,13 +77,20 @@ class JsonCodecsTest {
 
     @Test
     void storesPlainUtf8() {
-        assertThat(text(JsonCodecs.of(Order.class), new Order("Zoë 😀", 3))).isEqualTo("{\"customer\":\"Zoë 😀\",\"amount\":3}");
+        assertThat(text(JsonCodecs.of(Order.class), new Order("Zoë 😀", 3)))
+                .isEqualTo("{\"customer\":\"Zoë 😀\",\"amount\":3}");
     }
 
     @Test
     void keepsTimesAndDecimalsExactly() {
         ZonedDateTime zoned = ZonedDateTime.parse("2025-07-01T10:00:00.000000001+02:00[Europe/Berlin]");
-        Times times = new Times(zoned.toInstant(), zoned.toLocalDate(), zoned.toOffsetDateTime(), zoned, Duration.ofMinutes(90), new BigDecimal("1.10"));
+        Times times = new Times(
+                zoned.toInstant(),
+                zoned.toLocalDate(),
+                zoned.toOffsetDateTime(),
+                zoned,
+                Duration.ofMinutes(90),
+                new BigDecimal("1.10"));
         Codec<Times> codec = JsonCodecs.of(Times.class);
 
         assertThat(text(codec, times)).isEqualTo("""
@@ -100,8 +113,10 @@ class JsonCodecsTest {
         Codec<Order> old = JsonCodecs.of(Order.class);
         Codec<NewOrder> current = JsonCodecs.of(NewOrder.class);
 
-        assertThat(current.decode(old.encode(new Order("ann", 3)))).isEqualTo(new NewOrder(null, "ann", Optional.empty()));
-        assertThat(old.decode(current.encode(new NewOrder("x", "ann", Optional.of("y"))))).isEqualTo(new Order("ann", 0));
+        assertThat(current.decode(old.encode(new Order("ann", 3))))
+                .isEqualTo(new NewOrder(null, "ann", Optional.empty()));
+        assertThat(old.decode(current.encode(new NewOrder("x", "ann", Optional.of("y")))))
+                .isEqualTo(new Order("ann", 0));
     }
 
     @ParameterizedTest
@@ -113,7 +128,8 @@ class JsonCodecsTest {
     @Test
     void limitsNesting() {
         Codec<Object> codec = JsonCodecs.of(Object.class);
-        assertThat(codec.decode(("[".repeat(1000) + "]".repeat(1000)).getBytes(UTF_8))).isInstanceOf(List.class);
+        assertThat(codec.decode(("[".repeat(1000) + "]".repeat(1000)).getBytes(UTF_8)))
+                .isInstanceOf(List.class);
         assertRejected(() -> codec.decode(("[".repeat(1001) + "]".repeat(1001)).getBytes(UTF_8)), "nesting depth");
     }
 
@@ -151,14 +167,18 @@ class JsonCodecsTest {
         reversed.put("a", null);
 
         assertThat(text(keys, new Holder(reversed))).isEqualTo("{\"value\":{\"a\":null,\"b\":[0.002,\"\\u000a\"]}}");
-        assertThat(text(JsonCodecs.of(Order.class).forKeys(), new Order("ann", 3))).isEqualTo("{\"amount\":3,\"customer\":\"ann\"}");
-        assertThat(text(JsonCodecs.of(NewOrder.class).forKeys(), new NewOrder(null, "ann", Optional.empty()))).isEqualTo("{\"customer\":\"ann\"}");
+        assertThat(text(JsonCodecs.of(Order.class).forKeys(), new Order("ann", 3)))
+                .isEqualTo("{\"amount\":3,\"customer\":\"ann\"}");
+        assertThat(text(JsonCodecs.of(NewOrder.class).forKeys(), new NewOrder(null, "ann", Optional.empty())))
+                .isEqualTo("{\"customer\":\"ann\"}");
     }
 
     @Test
     void rejectsKeysWithoutAStableForm() {
-        assertRejected(() -> JsonCodecs.of(Holder.class).forKeys().encode(new Holder(Set.of("a", "b"))), "use a sorted List");
-        assertRejected(() -> JsonCodecs.of(Holder.class).forKeys().encode(new Holder(Map.of(1, "a", "1", "b"))), "twice");
+        assertRejected(
+                () -> JsonCodecs.of(Holder.class).forKeys().encode(new Holder(Set.of("a", "b"))), "use a sorted List");
+        assertRejected(
+                () -> JsonCodecs.of(Holder.class).forKeys().encode(new Holder(Map.of(1, "a", "1", "b"))), "twice");
         Defaulted key = new Defaulted();
         key.region = null;
         assertRejected(() -> JsonCodecs.of(Defaulted.class).forKeys().encode(key), "its JSON changes");

@@ -34,7 +34,9 @@ import java.util.Map;
 final class Samples {
     private Samples() {}
 
-    record Renamed(@JsonProperty("id") @JsonAlias("no") long number, @JsonIgnore String secret) {}
+    record Renamed(
+            @JsonProperty("id") @JsonAlias("no") long number,
+            @JsonIgnore String secret) {}
 
     record Formatted(@JsonFormat(pattern = "dd.MM.uuuu") LocalDate day) {}
 
@@ -86,7 +88,8 @@ final class Samples {
     record Bundled(String present, String absent) {}
 
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-    record Snake(@JsonSerialize(using = ToStringSerializer.class) long orderId) {}
+    record Snake(
+            @JsonSerialize(using = ToStringSerializer.class) long orderId) {}
 
     @JsonDeserialize(builder = Built.Builder.class)
     record Built(int size) {
@@ -119,11 +122,13 @@ final class Samples {
     @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
     interface ByClass {}
 
-    record ByMinimalClass(@JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS) Object value) {}
+    record ByMinimalClass(
+            @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
+            Object value) {}
 
     record Nested(List<ByClass> values) {}
 
-    record ClassValue(Class<?> type) {}
+    record ClassTyped(Class<?> type) {}
 
     record ClassKey(Map<Class<?>, String> names) {}
 }

@@ -16,7 +16,8 @@ import org.osgi.framework.wiring.BundleWiring;
  */
 record ClientBundle(String bundle, ClassLoader loader) {
     static ClientBundle of(Bundle bundle) {
-        return new ClientBundle(describe(bundle), bundle.adapt(BundleWiring.class).getClassLoader());
+        return new ClientBundle(
+                describe(bundle), bundle.adapt(BundleWiring.class).getClassLoader());
     }
 
     static String describe(Bundle bundle) {
@@ -33,7 +34,9 @@ record ClientBundle(String bundle, ClassLoader loader) {
             case "bytes" -> Codecs.bytes();
             case "string" -> Codecs.string();
             // Under the recorded names, so that a rename in the file is not mistaken for a reordering.
-            case "kryo" -> Codecs.withClassNames(Codecs.kryo(loader, resolve(entries).toArray(Class<?>[]::new)), ClassEntry.stored(entries));
+            case "kryo" ->
+                Codecs.withClassNames(
+                        Codecs.kryo(loader, resolve(entries).toArray(Class<?>[]::new)), ClassEntry.stored(entries));
             default -> ServiceCodec.of(services, name, resolve(entries), false);
         };
     }

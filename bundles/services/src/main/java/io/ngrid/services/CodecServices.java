@@ -22,7 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tracks the {@link Codec} and {@link CodecFactory} services that have the property {@code ngrid.codec}. */
-@Component(service = {}, immediate = true)
+@Component(
+        service = {},
+        immediate = true)
 public final class CodecServices implements ServiceTrackerCustomizer<Object, CodecFactory> {
     private static final Logger LOG = LoggerFactory.getLogger(CodecServices.class);
     private static final String NAME = "ngrid.codec";
@@ -85,7 +87,8 @@ public final class CodecServices implements ServiceTrackerCustomizer<Object, Cod
     private static String name(ServiceReference<Object> reference) {
         String name = Names.check("codec", String.valueOf(reference.getProperty(NAME)));
         if (SettingsFile.isBuiltIn(name)) {
-            throw new ConfigurationException(NAME + " = " + name + " is not allowed: it is the name of a built-in codec");
+            throw new ConfigurationException(
+                    NAME + " = " + name + " is not allowed: it is the name of a built-in codec");
         }
         return name;
     }

@@ -164,7 +164,7 @@ abstract class ObjectKind<S> {
                             deadLetterQueue(file.name(), requested),
                             deadLetterQueue(file.name(), existing))
                     .compare("order", order(requested), order(existing))
-.compare("dedup.window", requested.dedupWindow(), existing.dedupWindow());
+                    .compare("dedup.window", requested.dedupWindow(), existing.dedupWindow());
         }
 
         private static String deadLetterQueue(String queue, DeliverySettings settings) {

@@ -15,7 +15,8 @@ import org.osgi.framework.BundleReference;
  * @param <S> the type of the settings
  */
 final class OpenObject<S> implements CallTarget {
-    private record Opened<S>(NGridNode node, GridObject.Effective<S> agreed, Object object, List<ServiceCodec> serviceCodecs) {}
+    private record Opened<S>(
+            NGridNode node, GridObject.Effective<S> agreed, Object object, List<ServiceCodec> serviceCodecs) {}
 
     private final GridObject<S> grid;
     private final ClientBundle client;

@@ -36,7 +36,17 @@ final class RetryingInvocationHandler implements InvocationHandler {
     private static final Duration MAX_TIMEOUT = Duration.ofNanos(FOREVER);
 
     /** The methods that work while the service of a codec is missing. */
-    private static final Set<String> WITHOUT_CODEC = Set.of("size", "sizeAsLong", "isEmpty", "remainingCapacity", "clear", "redrive", "resume", "pause", "isPaused", "isStrictlyOrdered");
+    private static final Set<String> WITHOUT_CODEC = Set.of(
+            "size",
+            "sizeAsLong",
+            "isEmpty",
+            "remainingCapacity",
+            "clear",
+            "redrive",
+            "resume",
+            "pause",
+            "isPaused",
+            "isStrictlyOrdered");
 
     private final CallTarget target;
     private final CurrentNode nodes;

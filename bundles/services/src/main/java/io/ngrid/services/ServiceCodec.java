@@ -4,7 +4,6 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.consumer.CodecUnavailableException;
-import io.ngrid.services.CodecRegistry.Provider;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Objects;
@@ -14,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * Delegates to the codec of whichever service is currently selected for a name. Queues, maps, workers and listeners
  * keep this object, so they survive the replacement of the service and do not retain its class loader.
  */
+@SuppressWarnings("ReferenceEquality") // a provider is one registration, and its equals would run application code
 final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
     private static final long FOREVER = Long.MAX_VALUE / 2;
 
-    private record Bound(Provider provider, Codec<Object> codec) {}
+    private record Bound(CodecRegistry.Provider provider, Codec<Object> codec) {}
 
     private final CodecRegistry registry;
     private final String name;
@@ -68,7 +68,7 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
         return current != null ? current : bind(registry.selected(name));
     }
 
-    private Bound bind(@Nullable Provider provider) {
+    private Bound bind(CodecRegistry.@Nullable Provider provider) {
         if (provider == null) {
             throw new NotExecutedException(registry.problem(name));
         }
@@ -82,15 +82,18 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
     }
 
     @SuppressWarnings("unchecked") // as with the other codecs of a service, the application asserts the element type
-    private Codec<Object> create(Provider provider) {
+    private Codec<Object> create(CodecRegistry.Provider provider) {
         try {
-            Codec<Object> codec = (Codec<Object>) Objects.requireNonNull(provider.factory().create(classes), "it returned null");
+            Codec<Object> codec =
+                    (Codec<Object>) Objects.requireNonNull(provider.factory().create(classes), "it returned null");
             if (!name.equals(codec.name())) {
-                throw new IllegalStateException("its codec is named " + codec.name() + ", which must equal the property ngrid.codec");
+                throw new IllegalStateException(
+                        "its codec is named " + codec.name() + ", which must equal the property ngrid.codec");
             }
             return keys ? codec.forKeys() : codec;
-        } catch (RuntimeException | LinkageError e) {
-            throw new CodecException("codec " + name + " cannot be created by " + provider.source() + ": " + e.getMessage(), e);
+        } catch (Throwable e) { // including checked exceptions, which some JVM languages throw
+            throw new CodecException(
+                    "codec " + name + " cannot be created by " + provider.source() + ": " + e.getMessage(), e);
         }
     }
 
@@ -118,7 +121,7 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
         Bound used;
         try {
             used = current();
-        } catch (Throwable e) { // whatever a factory throws, it has not seen the bytes
+        } catch (NotExecutedException | CodecException e) { // a factory that fails has not seen the bytes
             throw unavailable(String.valueOf(e.getMessage()), bytes);
         }
         try {

@@ -34,7 +34,8 @@ final class SettingsFile {
     private static final Value<Duration> VALUE_TTL = new Value<>(
                     Value.DURATION.allowed() + ", 1s to 366d", Value.DURATION.reader())
             .map(ttl -> MapSettings.of("any", "string", "string").withTtl(ttl).ttl());
-    private static final Value<Duration> DEDUP_WINDOW = new Value<>(Value.DURATION.allowed() + ", 1s to 366d", Value.DURATION.reader())
+    private static final Value<Duration> DEDUP_WINDOW = new Value<>(
+                    Value.DURATION.allowed() + ", 1s to 366d", Value.DURATION.reader())
             .map(window -> DeliverySettings.UNSET.withDedupWindow(window).dedupWindow());
     private static final String NAME_ALLOWED = "1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -";
 
@@ -49,15 +50,13 @@ final class SettingsFile {
         @AttributeDefinition(description = "Name of the queue: letters, digits, dot, underscore, hyphen.")
         String name();
 
-        @AttributeDefinition(
-                description = "Codec of the elements: " + CODECS + ".")
+        @AttributeDefinition(description = "Codec of the elements: " + CODECS + ".")
         String codec() default "string";
 
         @AttributeDefinition(
                 required = false,
-                description =
-                        "Class names, separated by commas; for codec json, the element type first. Only"
- + " append. For a renamed or moved class, write: old name = new name.")
+                description = "Class names, separated by commas; for codec json, the element type first. Only"
+                        + " append. For a renamed or moved class, write: old name = new name.")
         String classes() default "";
 
         @AttributeDefinition(required = false, description = "Maximum number of elements; empty for no limit.")
@@ -98,7 +97,9 @@ final class SettingsFile {
                 options = {@Option(NORMAL), @Option(STRICT)})
         String order() default NORMAL;
 
-        @AttributeDefinition(name = "dedup.window", description = "How long the deduplication key of an offer is remembered.")
+        @AttributeDefinition(
+                name = "dedup.window",
+                description = "How long the deduplication key of an offer is remembered.")
         String dedup_window() default "5m";
     }
 
@@ -111,9 +112,7 @@ final class SettingsFile {
         @AttributeDefinition(description = "Name of the map: letters, digits, dot, underscore, hyphen.")
         String name();
 
-        @AttributeDefinition(
-                name = "key.codec",
-                description = "Codec of the keys: " + CODECS + ".")
+        @AttributeDefinition(name = "key.codec", description = "Codec of the keys: " + CODECS + ".")
         String key_codec() default "string";
 
         @AttributeDefinition(
@@ -122,9 +121,7 @@ final class SettingsFile {
                 description = "Class names for the key codec, separated by commas; append only.")
         String key_classes() default "";
 
-        @AttributeDefinition(
-                name = "value.codec",
-                description = "Codec of the values: " + CODECS + ".")
+        @AttributeDefinition(name = "value.codec", description = "Codec of the values: " + CODECS + ".")
         String value_codec() default "string";
 
         @AttributeDefinition(
@@ -163,7 +160,8 @@ final class SettingsFile {
                 ttl,
                 bytes,
                 order == null ? null : order.equals(STRICT),
-                deadLetters, dedupWindow);
+                deadLetters,
+                dedupWindow);
     }
 
     static MapSettings map(ConfigFile file) {
@@ -184,7 +182,9 @@ final class SettingsFile {
 
     /** NGrid's own codecs may be written in any letter case. */
     private static String codec(String name) {
-        return isBuiltIn(name) || name.equalsIgnoreCase("json") ? name.toLowerCase(Locale.ROOT) : Names.check("codec", name);
+        return isBuiltIn(name) || name.equalsIgnoreCase("json")
+                ? name.toLowerCase(Locale.ROOT)
+                : Names.check("codec", name);
     }
 
     private static Value<String> name(String what) {
@@ -201,7 +201,8 @@ final class SettingsFile {
     private static List<String> classes(ConfigFile file, String key, String codecKey, String codec) {
         List<String> classes = file.read(key, CLASSES, List.of());
         if (!classes.isEmpty() && (codec.equals("string") || codec.equals("bytes"))) {
-            throw file.refused(key, String.join(", ", classes), "only with " + codecKey + " = kryo, json or a codec service");
+            throw file.refused(
+                    key, String.join(", ", classes), "only with " + codecKey + " = kryo, json or a codec service");
         }
         for (String entry : classes) {
             if (!ClassEntry.isValid(entry)) {

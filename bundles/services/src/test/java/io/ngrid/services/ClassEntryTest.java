@@ -43,7 +43,8 @@ class ClassEntryTest {
     @Test
     void renamedClassDecodesDataStoredUnderOldName() {
         @SuppressWarnings("unchecked")
-        Codec<Object> codec = (Codec<Object>) client.codec("kryo", List.of("com.acme.Line = " + TEST_CLASS + "$Line"), new CodecRegistry());
+        Codec<Object> codec = (Codec<Object>)
+                client.codec("kryo", List.of("com.acme.Line = " + TEST_CLASS + "$Line"), new CodecRegistry());
 
         assertThat(codec.decode(codec.encode(new Line("bolt"), 1))).isEqualTo(new Line("bolt"));
     }

@@ -111,7 +111,10 @@ class ServiceCodecTest {
         FutureTask<T> task = new FutureTask<>(call);
         Thread thread = new Thread(task);
         thread.start();
-        await().atMost(Timeouts.HANG).until(() -> task.isDone() || Stream.of(thread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals(method)));
+        await().atMost(Timeouts.HANG)
+                .until(() -> task.isDone()
+                        || Stream.of(thread.getStackTrace())
+                                .anyMatch(frame -> frame.getMethodName().equals(method)));
         return task;
     }
 
@@ -139,12 +142,14 @@ class ServiceCodecTest {
     void deliveryIsSettledWithoutTheCodec() throws Exception {
         register(1, new Text(""));
         orders.add("a");
-        Delivery<String> delivery = orders.receive(Timeouts.HANG, Delivery.MAX_LEASE).orElseThrow();
+        Delivery<String> delivery =
+                orders.receive(Timeouts.HANG, Delivery.MAX_LEASE).orElseThrow();
         codecs.remove(1);
 
         delivery.ack();
 
-        assertThat(grid.node().queue(SETTINGS, new Text("")).admin().get(delivery.sequence())).isEmpty();
+        assertThat(grid.node().queue(SETTINGS, new Text("")).admin().get(delivery.sequence()))
+                .isEmpty();
     }
 
     @Test
@@ -171,7 +176,10 @@ class ServiceCodecTest {
 
         assertThatThrownBy(receive::get).hasCauseInstanceOf(NotExecutedException.class);
         register(2, new Text("new "));
-        assertThat(orders.receive(Timeouts.HANG, Delivery.MAX_LEASE).orElseThrow().attempt()).isEqualTo(1);
+        assertThat(orders.receive(Timeouts.HANG, Delivery.MAX_LEASE)
+                        .orElseThrow()
+                        .attempt())
+                .isEqualTo(1);
     }
 
     @Test
@@ -243,7 +251,9 @@ class ServiceCodecTest {
     void faultyFactoryFailsTheCallBeforeItRemovesAnything() {
         offerElsewhere("a");
         register(1, 0, classes -> Codecs.string());
-        assertThatThrownBy(orders::poll).isInstanceOf(CodecException.class).hasMessageContainingAll("service 1", "is named string");
+        assertThatThrownBy(orders::poll)
+                .isInstanceOf(CodecException.class)
+                .hasMessageContainingAll("service 1", "is named string");
         register(1, 0, classes -> null);
         assertThatThrownBy(orders::poll).isInstanceOf(CodecException.class).hasMessageContaining("returned null");
         assertThat(orders.size()).isEqualTo(1);
@@ -252,7 +262,9 @@ class ServiceCodecTest {
     @Test
     void factoryGetsTheListedClasses() {
         register(1, 0, classes -> new Text(classes.toString()));
-        DistributedQueue<String> typed = grid.service(ObjectKind.QUEUE, "typed",
+        DistributedQueue<String> typed = grid.service(
+                ObjectKind.QUEUE,
+                "typed",
                 QueueSettings.of("typed", "text").withClasses(List.of("com.acme.Name = java.lang.String")));
         typed.add("");
 

@@ -59,7 +59,10 @@ class SettingsFileTest {
 
     @Test
     void readsTheDeduplicationWindow() {
-        assertThat(SettingsFile.queue(file("name", "orders", "dedup.window", "2h")).deliveries().dedupWindow()).isEqualTo(Duration.ofHours(2));
+        assertThat(SettingsFile.queue(file("name", "orders", "dedup.window", "2h"))
+                        .deliveries()
+                        .dedupWindow())
+                .isEqualTo(Duration.ofHours(2));
     }
 
     @Test

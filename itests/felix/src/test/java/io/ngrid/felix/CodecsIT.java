@@ -40,8 +40,17 @@ class CodecsIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         container = new Container(directory.resolve("cache"));
-        container.configure("io.ngrid.node", Map.of("port", "0", "data.directory", directory.resolve("data").toString(), "operation.timeout", "60s"));
-        container.configure("io.ngrid.queue~orders", Map.of("name", "orders", "codec", "json", "classes", Order.class.getName()));
+        container.configure(
+                "io.ngrid.node",
+                Map.of(
+                        "port",
+                        "0",
+                        "data.directory",
+                        directory.resolve("data").toString(),
+                        "operation.timeout",
+                        "60s"));
+        container.configure(
+                "io.ngrid.queue~orders", Map.of("name", "orders", "codec", "json", "classes", Order.class.getName()));
         container.configure("io.ngrid.queue~untyped", Map.of("name", "untyped", "codec", "json"));
         container.configure("io.ngrid.queue~words", Map.of("name", "words", "codec", "upper"));
     }
@@ -53,7 +62,15 @@ class CodecsIT {
 
     private static Bundle install(Class<?> type, String imports) throws Exception {
         Manifest manifest = new Manifest();
-        Map.of("Manifest-Version", "1.0", "Bundle-ManifestVersion", "2", "Bundle-SymbolicName", "shop-" + UUID.randomUUID(), "Import-Package", imports)
+        Map.of(
+                        "Manifest-Version",
+                        "1.0",
+                        "Bundle-ManifestVersion",
+                        "2",
+                        "Bundle-SymbolicName",
+                        "shop-" + UUID.randomUUID(),
+                        "Import-Package",
+                        imports)
                 .forEach(manifest.getMainAttributes()::putValue);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         String entry = type.getName().replace('.', '/') + ".class";
@@ -68,7 +85,8 @@ class CodecsIT {
     @SuppressWarnings("unchecked")
     private static BlockingQueue<Object> queue(Bundle user, String name) {
         return (BlockingQueue<Object>) user.getBundleContext()
-                .getService(container.reference("(&(objectClass=io.ngrid.api.DistributedQueue)(ngrid.queue=" + name + "))"));
+                .getService(container.reference(
+                        "(&(objectClass=io.ngrid.api.DistributedQueue)(ngrid.queue=" + name + "))"));
     }
 
     /** The queue of orders with its stored text as elements. */
@@ -76,21 +94,25 @@ class CodecsIT {
     private static BlockingQueue<String> storedOrders() throws Exception {
         Bundle api = container.bundle("io.ngrid.api");
         Class<?> codec = api.loadClass("io.ngrid.api.Codec");
-        Object text = Proxy.newProxyInstance(codec.getClassLoader(), new Class<?>[] {codec}, (proxy, method, args) -> switch (method.getName()) {
-            case "name" -> "json";
-            case "registeredClassNames" -> List.of();
-            case "encode" -> ((String) args[0]).getBytes(UTF_8);
-            case "decode" -> new String((byte[]) args[0], UTF_8);
-            case "equals" -> proxy == args[0];
-            case "hashCode" -> System.identityHashCode(proxy);
-            default -> throw new UnsupportedOperationException(method.toString());
-        });
-        return (BlockingQueue<String>) api.loadClass("io.ngrid.api.NGridNode").getMethod("queue", String.class, codec)
+        Object text = Proxy.newProxyInstance(
+                codec.getClassLoader(), new Class<?>[] {codec}, (proxy, method, args) -> switch (method.getName()) {
+                    case "name" -> "json";
+                    case "registeredClassNames" -> List.of();
+                    case "encode" -> ((String) args[0]).getBytes(UTF_8);
+                    case "decode" -> new String((byte[]) args[0], UTF_8);
+                    case "equals" -> proxy == args[0];
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    default -> throw new UnsupportedOperationException(method.toString());
+                });
+        return (BlockingQueue<String>) api.loadClass("io.ngrid.api.NGridNode")
+                .getMethod("queue", String.class, codec)
                 .invoke(container.service("(objectClass=io.ngrid.api.NGridNode)"), "orders", text);
     }
 
     private static Object order(Bundle shop) throws Exception {
-        return shop.loadClass(Order.class.getName()).getConstructors()[0].newInstance(7L, LocalDate.of(2025, 12, 24), null);
+        return shop.loadClass(Order.class.getName())
+                .getConstructors()[0]
+                .newInstance(7L, LocalDate.of(2025, 12, 24), null);
     }
 
     private static WeakReference<ClassLoader> loader(Bundle bundle) {
@@ -107,12 +129,18 @@ class CodecsIT {
     @Test
     void honoursAnnotationsOfAnyVersionAndRejectsMissingOnes() throws Exception {
         Bundle without = install(Order.class, ANNOTATIONS + ";resolution:=optional");
-        assertThatThrownBy(() -> queue(without, "orders").add(order(without))).hasMessageContaining("import or embed that package");
+        assertThatThrownBy(() -> queue(without, "orders").add(order(without)))
+                .hasMessageContaining("import or embed that package");
 
-        Path current = Path.of(JsonProperty.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path current = Path.of(JsonProperty.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         for (Path jar : List.of(Path.of(System.getProperty("ngrid.old.annotations")), current)) {
             Bundle annotations = container.install(Files.readAllBytes(jar));
-            Bundle shop = install(Order.class, ANNOTATIONS + ";bundle-version=\"[%1$s,%1$s]\"".formatted(annotations.getVersion()));
+            Bundle shop = install(
+                    Order.class, ANNOTATIONS + ";bundle-version=\"[%1$s,%1$s]\"".formatted(annotations.getVersion()));
             BlockingQueue<Object> orders = queue(shop, "orders");
 
             orders.add(order(shop));
@@ -137,7 +165,8 @@ class CodecsIT {
         WeakReference<ClassLoader> old = loader(json);
 
         json.stop();
-        assertThatThrownBy(() -> untyped.poll(1, TimeUnit.MILLISECONDS)).hasMessageContaining("install the feature ngrid-json");
+        assertThatThrownBy(() -> untyped.poll(1, TimeUnit.MILLISECONDS))
+                .hasMessageContaining("install the feature ngrid-json");
         container.update(json);
         json.start();
 
@@ -155,7 +184,8 @@ class CodecsIT {
         WeakReference<ClassLoader> old = loader(provider);
 
         provider.uninstall();
-        assertThatThrownBy(() -> words.poll(1, TimeUnit.MILLISECONDS)).hasMessageContaining("codec upper is not available");
+        assertThatThrownBy(() -> words.poll(1, TimeUnit.MILLISECONDS))
+                .hasMessageContaining("codec upper is not available");
         awaitCollected(old);
         register(install(UpperCodec.class, "io.ngrid.api"));
 
@@ -163,7 +193,10 @@ class CodecsIT {
     }
 
     private static void register(Bundle provider) throws Exception {
-        Object codec = provider.loadClass(UpperCodec.class.getName()).getConstructor().newInstance();
-        provider.getBundleContext().registerService("io.ngrid.api.Codec", codec, FrameworkUtil.asDictionary(Map.of("ngrid.codec", "upper")));
+        Object codec =
+                provider.loadClass(UpperCodec.class.getName()).getConstructor().newInstance();
+        provider.getBundleContext()
+                .registerService(
+                        "io.ngrid.api.Codec", codec, FrameworkUtil.asDictionary(Map.of("ngrid.codec", "upper")));
     }
 }

@@ -7,4 +7,7 @@ import java.time.LocalDate;
 
 /** An element type whose JSON shows whether its annotations were honoured. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Order(@JsonProperty("id") long number, @JsonFormat(pattern = "dd.MM.uuuu") LocalDate day, String note) {}
+public record Order(
+        @JsonProperty("id") long number,
+        @JsonFormat(pattern = "dd.MM.uuuu") LocalDate day,
+        String note) {}

@@ -4,7 +4,6 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.consumer.CodecUnavailableException;
 import java.util.Objects;
 
-
 /** Decodes the body of a queue element. */
 @FunctionalInterface
 interface ElementDecoder<E> {

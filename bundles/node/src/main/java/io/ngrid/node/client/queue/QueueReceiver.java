@@ -205,7 +205,8 @@ final class QueueReceiver<E> {
     /** Returns a batch to the queue without counting an attempt. */
     private void releaseBatch(Result.Received received) {
         for (long sequence : received.sequences()) {
-            settle(new DeliveryAction.Nack(new DeliveryRef(queue, received.queue(), sequence, received.receipt()), 0, false, ""));
+            settle(new DeliveryAction.Nack(
+                    new DeliveryRef(queue, received.queue(), sequence, received.receipt()), 0, false, ""));
         }
     }
 
