@@ -58,6 +58,14 @@ class SettingsFileTest {
     }
 
     @Test
+    void readsTheDeduplicationWindow() {
+        assertThat(SettingsFile.queue(file("name", "orders", "dedup.window", "2h"))
+                        .deliveries()
+                        .dedupWindow())
+                .isEqualTo(Duration.ofHours(2));
+    }
+
+    @Test
     void readsAMap() {
         assertThat(SettingsFile.map(file(
                         "name",
@@ -82,7 +90,9 @@ class SettingsFileTest {
                 "capacity | ten | a whole number from 1",
                 "capacity | 0 | a whole number from 1",
                 "capacity | 99999999999999999999 | a whole number from 1",
-                "codec | json | string, bytes, kryo",
+                "codec | a/b | string, bytes, kryo, json, or the name of a codec service",
+                "dedup.window | 999ms | a whole number with the unit ms, s, m, h or d, as in 100ms, 1s to 366d",
+                "dedup.window | 367d | a whole number with the unit ms, s, m, h or d, as in 100ms, 1s to 366d",
                 "full.policy | block | reject, drop-oldest",
                 "classes | com.acme.Order | only with codec = kryo",
                 "name | a/b | 1 to 128 characters",
@@ -92,6 +102,13 @@ class SettingsFileTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith("/opt/karaf/etc/io.ngrid.queue-orders.cfg: " + key + " = " + value
                         + " is not allowed; allowed: " + allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KRYO, kryo", "Json, json", "acme.Money, acme.Money"})
+    void acceptsClassesWithAnyCodecThatMayNeedThem(String written, String codec) {
+        assertThat(SettingsFile.queue(file("name", "orders", "codec", written, "classes", "com.acme.Order")))
+                .isEqualTo(QueueSettings.of("orders", codec).withClasses(List.of("com.acme.Order")));
     }
 
     @Test
