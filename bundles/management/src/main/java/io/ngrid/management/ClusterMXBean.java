@@ -47,8 +47,11 @@ public interface ClusterMXBean {
     @Description("The last 100 administrative changes, elections and membership changes, newest first.")
     List<String> getEvents();
 
-    @Description(value = "Searches the last 1,000 events, and shows one line per match, newest first.", reads = true)
-    List<String> findEvents(
+    @Description(value = "Shows the findings with their advice, and all nodes.", reads = true)
+    String showOverview();
+
+    @Description(value = "Searches the last 1,000 events, and shows the matches, newest first.", reads = true)
+    String findEvents(
             @Description("Text to find, such as a user, a queue or 'purge'; empty for all events.") String text);
 
     @Description(value = "Returns events as structured data, newest first.", reads = true)

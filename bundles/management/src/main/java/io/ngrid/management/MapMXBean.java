@@ -56,7 +56,7 @@ public interface MapMXBean {
     String showEntry(@Description("The key, as 'keys' shows it.") String key);
 
     @Description(value = "Shows the settings in effect, one 'key = value' per line.", reads = true)
-    List<String> showSettings();
+    String showSettings();
 
     @Description("Changes the given settings on all nodes and keeps the others.")
     String changeSettings(

@@ -133,16 +133,12 @@ public interface QueueMXBean {
     String resume();
 
     @Description(
-            value =
-                    "Shows up to 100 dead letters, one per line, with their reasons and the beginning of their content.",
+            value = "Shows up to 100 dead letters, with their reasons and the beginning of their content.",
             reads = true)
-    List<String> showDeadLetters(
-            @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
+    String showDeadLetters(@Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
 
-    @Description(
-            value = "Shows up to 100 elements in a state, one per line, with the beginning of their content.",
-            reads = true)
-    List<String> showElements(
+    @Description(value = "Shows up to 100 elements in a state, with the beginning of their content.", reads = true)
+    String showElements(
             @Description("'ready', 'delayed', 'in-flight' or 'dead'.") String state,
             @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
 
@@ -178,10 +174,10 @@ public interface QueueMXBean {
     @Description(
             value = "Shows who changed the queue or its elements, from the cluster's last 1,000 events, newest first.",
             reads = true)
-    List<String> showEvents();
+    String showEvents();
 
     @Description(value = "Shows the settings in effect, one 'key = value' per line.", reads = true)
-    List<String> showSettings();
+    String showSettings();
 
     @Description("Changes the given settings on all nodes and keeps the others.")
     String changeSettings(

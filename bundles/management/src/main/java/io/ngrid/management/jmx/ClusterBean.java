@@ -115,14 +115,17 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     }
 
     @Override
-    public List<String> findEvents(String text) {
+    public String showOverview() {
+        return "Findings:\n" + Dialog.of(getFindings()) + "\n\nNodes:\n" + Dialog.of(getNodes());
+    }
+
+    @Override
+    public String findEvents(String text) {
         String wanted = text.strip().toLowerCase(Locale.ROOT);
-        return Lines.page(
-                monitoring.events(ALL_EVENTS).stream()
-                        .map(Lines::of)
-                        .filter(line -> line.toLowerCase(Locale.ROOT).contains(wanted))
-                        .toList(),
-                -1);
+        return Dialog.of(monitoring.events(ALL_EVENTS).stream()
+                .map(Lines::of)
+                .filter(line -> line.toLowerCase(Locale.ROOT).contains(wanted))
+                .toList());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ngrid.management.jmx;
 import io.ngrid.management.Description;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +14,7 @@ import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
+import javax.management.NotificationEmitter;
 import javax.management.ReflectionException;
 import javax.management.StandardMBean;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,28 @@ abstract class DescribedMBean extends StandardMBean {
             });
         }
         return super.invoke(name, arguments, signature);
+    }
+
+    /**
+     * Adds the notifications, which StandardMBean omits, and sorts the operations. JConsole shows them in this order,
+     * and would otherwise mix harmless buttons with destructive ones, differently after each restart.
+     */
+    @Override
+    public MBeanInfo getMBeanInfo() {
+        MBeanInfo info = super.getMBeanInfo();
+        MBeanOperationInfo[] operations = info.getOperations();
+        Arrays.sort(
+                operations,
+                Comparator.comparing((MBeanOperationInfo operation) -> operation.getImpact() != MBeanOperationInfo.INFO)
+                        .thenComparing(MBeanOperationInfo::getName));
+        return new MBeanInfo(
+                info.getClassName(),
+                info.getDescription(),
+                info.getAttributes(),
+                info.getConstructors(),
+                operations,
+                this instanceof NotificationEmitter emitter ? emitter.getNotificationInfo() : info.getNotifications(),
+                info.getDescriptor());
     }
 
     @Override

@@ -18,11 +18,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Formats results for people. JConsole shows composite data one row at a time, but an array of strings at once. It
- * uses a proportional font, so each figure has a label instead of a column.
+ * cuts off long lines, so the most important figures come first.
  */
 final class Lines {
     private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
@@ -88,25 +87,14 @@ final class Lines {
     }
 
     static String of(DeadLetter letter) {
-        return Printable.of("sequence " + letter.sequence() + ": "
-                + facts(letter.attempts(), letter.age().toMillis(), -1, letter.node(), letter.reason()));
+        return "sequence " + letter.sequence() + ": "
+                + facts(letter.attempts(), letter.age().toMillis(), -1, letter.node(), letter.reason());
     }
 
     static String of(ElementView element) {
         Content content = element.content();
-        return Printable.of("sequence " + element.sequence() + ": " + facts(element) + "; content: " + content.text()
-                + (content.truncated() ? "..." : ""));
-    }
-
-    /** The lines of a page, followed by where the next one starts. */
-    static List<String> page(List<String> lines, long next) {
-        if (lines.isEmpty() && next < 0) {
-            return List.of("none");
-        }
-        return next < 0
-                ? lines
-                : Stream.concat(lines.stream(), Stream.of("more from sequence " + next))
-                        .toList();
+        return "sequence " + element.sequence() + ": " + facts(element) + "\ncontent: " + Printable.of(content.text())
+                + (content.truncated() ? "..." : "");
     }
 
     static List<String> settings(Map<String, String> settings) {
@@ -118,8 +106,7 @@ final class Lines {
     /** An element with all of its content, on several lines. */
     static String text(ElementView element) {
         return text(
-                "sequence " + element.sequence() + ", " + element.state() + "\n" + Printable.of(facts(element)),
-                element.content());
+                "sequence " + element.sequence() + ", " + element.state() + "\n" + facts(element), element.content());
     }
 
     static String text(MapOperations.Entry entry) {
@@ -127,9 +114,11 @@ final class Lines {
     }
 
     private static String text(String heading, Content content) {
-        return heading + "\n" + bytes(content.sizeBytes()) + ", shown as " + content.format()
+        String form = bytes(content.sizeBytes()) + ", shown as " + content.format()
                 + (content.truncated() ? ", truncated" : "")
-                + (content.note().isEmpty() ? "" : "\n" + Printable.of(content.note())) + "\n\n"
+                + (content.note().isEmpty() ? "" : "\n" + Printable.of(content.note()));
+        // The content is not wrapped, so that it can be copied.
+        return Dialog.of(List.of(heading, form)) + "\n\n"
                 + content.text().lines().map(Printable::of).collect(Collectors.joining("\n"));
     }
 
@@ -140,17 +129,14 @@ final class Lines {
 
     private static String facts(int attempts, long ageMillis, long remainingMillis, String node, String reason) {
         StringJoiner facts = new StringJoiner("; ");
-        facts.add(count(attempts, "attempt") + (node.isEmpty() ? "" : ", last on " + node));
+        facts.add(count(attempts, "attempt") + (node.isEmpty() ? "" : " on " + node));
         if (ageMillis >= 0) {
             facts.add("age " + duration(ageMillis));
         }
         if (remainingMillis >= 0) {
             facts.add(duration(remainingMillis) + " left");
         }
-        if (!reason.isEmpty()) {
-            facts.add("reason: " + reason);
-        }
-        return facts.toString();
+        return Printable.of(facts) + (reason.isEmpty() ? "" : "\nreason: " + Printable.of(reason));
     }
 
     private static void addP99(StringJoiner line, String label, Latency latency) {

@@ -90,8 +90,8 @@ final class MapBean extends DescribedMBean implements MapMXBean {
     }
 
     @Override
-    public List<String> showSettings() {
-        return operation(() -> Lines.settings(maps().settings(name)));
+    public String showSettings() {
+        return operation(() -> Dialog.of(Lines.settings(maps().settings(name))));
     }
 
     @Override

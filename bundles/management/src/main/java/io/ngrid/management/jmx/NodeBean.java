@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.management.ListenerNotFoundException;
-import javax.management.MBeanInfo;
 import javax.management.MBeanNotificationInfo;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationFilter;
@@ -57,20 +56,6 @@ final class NodeBean extends NodeAttributes implements NotificationEmitter {
     @Override
     public MBeanNotificationInfo[] getNotificationInfo() {
         return NodeNotifications.info(); // also called from the superclass constructor
-    }
-
-    /** Adds the notifications, which StandardMBean omits. */
-    @Override
-    public MBeanInfo getMBeanInfo() {
-        MBeanInfo info = super.getMBeanInfo();
-        return new MBeanInfo(
-                info.getClassName(),
-                info.getDescription(),
-                info.getAttributes(),
-                info.getConstructors(),
-                info.getOperations(),
-                getNotificationInfo(),
-                info.getDescriptor());
     }
 
     @Override

@@ -224,8 +224,8 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
-    public List<String> showSettings() {
-        return operation(() -> Lines.settings(queues().settings(name)));
+    public String showSettings() {
+        return operation(() -> Dialog.of(Lines.settings(queues().settings(name))));
     }
 
     @Override
@@ -244,21 +244,21 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
-    public List<String> showDeadLetters(long fromSequence) {
+    public String showDeadLetters(long fromSequence) {
         if (management.monitoring().status().featureLevel() >= ELEMENTS_LEVEL) {
             return showElements(ElementState.DEAD.name(), fromSequence);
         }
         List<DeadLetter> letters = operation(() -> queues().deadLetters(name, fromSequence, PAGE + 1));
-        return Lines.page(
+        return Dialog.page(
                 letters.stream().limit(PAGE).map(Lines::of).toList(),
                 letters.size() > PAGE ? letters.get(PAGE).sequence() : -1);
     }
 
     @Override
-    public List<String> showElements(String state, long fromSequence) {
+    public String showElements(String state, long fromSequence) {
         QueueOperations.Page page =
                 operation(() -> queues().elements(name, Arguments.state(state), fromSequence, PAGE));
-        return Lines.page(page.elements().stream().map(Lines::of).toList(), page.next());
+        return Dialog.page(page.elements().stream().map(Lines::of).toList(), page.next());
     }
 
     @Override
@@ -297,13 +297,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
-    public List<String> showEvents() {
-        return Lines.page(
-                management.monitoring().events(ClusterBean.ALL_EVENTS).stream()
-                        .filter(this::isAboutQueue)
-                        .map(Lines::of)
-                        .toList(),
-                -1);
+    public String showEvents() {
+        return Dialog.of(management.monitoring().events(ClusterBean.ALL_EVENTS).stream()
+                .filter(this::isAboutQueue)
+                .map(Lines::of)
+                .toList());
     }
 
     /** A map or node can have the same name as the queue. */

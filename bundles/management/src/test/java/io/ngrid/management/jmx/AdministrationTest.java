@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.JMX;
+import javax.management.MBeanOperationInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -160,9 +161,9 @@ class AdministrationTest {
         assertThat(cluster.readEvents(10)).extracting(EventInfo::user).containsExactly(Caller.UNAUTHENTICATED, "ann");
         assertThat(cluster.findEvents("PURGE"))
                 .isEqualTo(orders.showEvents())
-                .containsExactly(
+                .isEqualToNormalizingWhitespace(
                         "1970-01-01T00:00:01Z queue-purge orders by ann via JMX on node-1: purged; it held 3 elements");
-        assertThat(cluster.findEvents("bob")).containsExactly("none");
+        assertThat(cluster.findEvents("bob")).isEqualTo("none");
     }
 
     @Test
@@ -173,9 +174,12 @@ class AdministrationTest {
                         .map(sequence -> new DeadLetter(sequence, 2, "bad\ninput", "node-2", Duration.ofMinutes(5)))
                         .toList();
 
-        assertThat(orders.showDeadLetters(0)).hasSize(101).endsWith("more from sequence 100");
+        assertThat(orders.showDeadLetters(0))
+                .contains("sequence 99:")
+                .doesNotContain("sequence 100:")
+                .endsWith("more from sequence 100");
         assertThat(orders.showDeadLetters(100))
-                .containsExactly("sequence 100: 2 attempts, last on node-2; age 5 min; reason: bad\\ninput");
+                .isEqualTo("sequence 100: 2 attempts on node-2; age 5 min\n    reason: bad\\ninput");
     }
 
     @Test
@@ -200,6 +204,23 @@ class AdministrationTest {
         assertThatThrownBy(() -> node.forceRecover("String")).hasMessageContaining("dry run");
         assertThat(node.forceRecover("")).isEqualTo("dry run");
         assertThat(node.forceRecover("yes-lose-what-only-missing-nodes-have")).isEqualTo("recovered");
+    }
+
+    @Test
+    void wrapsResultsForTheDialogOfJConsole() {
+        assertThat(cluster.showOverview()).contains("\nWARNING: Queue mail has 2 dead letters.", "\nnode-2: FOLLOWER");
+        assertThat(cluster.showOverview().lines()).allMatch(line -> line.strip().length() <= Dialog.WIDTH);
+        String start = "x".repeat(Dialog.WIDTH - 1);
+        String emoji = Character.toString(0x1F600);
+        assertThat(Dialog.of(List.of(start + emoji, start + " word")))
+                .isEqualTo(start + "\n    " + emoji + "\n" + start + "\n    word");
+    }
+
+    @Test
+    void listsReadOnlyOperationsFirst() {
+        assertThat(new ClusterBean(management).getMBeanInfo().getOperations())
+                .extracting(MBeanOperationInfo::getName)
+                .containsExactly("findEvents", "readEvents", "showOverview", "createMap", "createQueue");
     }
 
     @Test

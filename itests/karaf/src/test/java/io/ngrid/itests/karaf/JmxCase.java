@@ -251,7 +251,7 @@ public class JmxCase extends KarafTestSupport {
             assertNull(invoke(limited, QUEUE, "peekText"));
             String[] verified = (String[]) invoke(limited, NODE, "verify");
             assertTrue(verified[verified.length - 1].startsWith("verify: OK"));
-            assertArrayEquals(new String[] {"none"}, (String[]) invoke(limited, QUEUE, "showDeadLetters", 0L));
+            assertEquals("none", invoke(limited, QUEUE, "showDeadLetters", 0L));
             assertThrows(SecurityException.class, () -> invoke(limited, QUEUE, "pause"));
             assertThrows(SecurityException.class, () -> invoke(limited, CLUSTER, "createQueue", "x", ""));
             assertThrows(SecurityException.class, () -> invoke(limited, QUEUE, "offerText", "x"));
@@ -269,8 +269,9 @@ public class JmxCase extends KarafTestSupport {
         return queue;
     }
 
+    /** The result of an operation, without the wrapping of long entries. */
     private String lines(String name, String operation, Object... arguments) throws Exception {
-        return String.join("\n", (String[]) invoke(name, operation, arguments));
+        return ((String) invoke(name, operation, arguments)).replace("\n    ", " ");
     }
 
     private long firstSequence(String queue, String state) throws Exception {
@@ -291,8 +292,8 @@ public class JmxCase extends KarafTestSupport {
                     .reject("no such customer");
             long dead = firstSequence(queue, "dead");
             String letters = lines(queue, "showDeadLetters", 0L);
-            assertContains("sequence " + dead + ": 1 attempt, last on node-1", letters);
-            assertContains("reason: no such customer; content: poison", letters);
+            assertContains("sequence " + dead + ": 1 attempt on node-1", letters);
+            assertContains("reason: no such customer content: poison", letters);
             assertContains("\n\npoison", (String) invoke(queue, "showElement", dead));
 
             invoke(queue, "retryElement", dead);
