@@ -108,6 +108,12 @@ class ClusterLoaderTest {
     }
 
     @Test
+    void pausedQueueIsRejectedBelowItsFeatureLevel() {
+        assertThatThrownBy(() -> dryRun(FeatureLevel.ELEMENTS - 1, QUEUE.replace("}", ",'paused':true}")))
+                .hasMessageContaining("requires feature level 7");
+    }
+
+    @Test
     void pausedQueueIsLoadedPausedAndReported() throws IOException {
         assertThat(load(QUEUE.replace("}", ",'paused':true}") + ELEMENT, false))
                 .contains("queue q is paused, as it was saved: resume it with ngrid:queue-resume q");

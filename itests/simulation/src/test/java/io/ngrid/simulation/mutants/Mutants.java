@@ -64,6 +64,9 @@ public final class Mutants {
             Map.entry("73", 244L),
             Map.entry("74", 244L),
             Map.entry("75", 28L),
+            Map.entry("77", 116L),
+            Map.entry("78", 116L),
+            Map.entry("79", 116L),
             Map.entry("49", 8L),
             Map.entry("51", 3L));
 
