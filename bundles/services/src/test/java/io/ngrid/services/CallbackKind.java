@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.CodecFactory;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
@@ -40,6 +41,7 @@ enum CallbackKind {
     BLOCKING_DECODER(Codec.class, RunsOn.CALLER),
     LISTED_ELEMENT_DECODER(Codec.class, RunsOn.CALLER),
     ENCODER(Codec.class, RunsOn.CALLER),
+    CODEC_FACTORY(CodecFactory.class, RunsOn.CALLER),
     MAP_LISTENER(MapListener.class, RunsOn.DEDICATED_THREAD),
     NODE_LISTENER(NGridListener.class, RunsOn.DEDICATED_THREAD),
     WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
@@ -79,11 +81,11 @@ enum CallbackKind {
         this.runsOn = runsOn;
     }
 
-    /** Services accept no custom codecs, and the node is the same object in OSGi. */
+    /** A codec runs in the same way behind a service, a factory is always one, and the node is the same object in OSGi. */
     boolean existsAsService() {
         return switch (this) {
             case FAILED_CREATION_COMPLETION, UNDECODABLE_POLL_COMPLETION, NODE_LISTENER, PROGRESS -> false;
-            default -> type != Codec.class;
+            default -> type != Codec.class && type != CodecFactory.class;
         };
     }
 
@@ -144,6 +146,15 @@ enum CallbackKind {
                         .queue(name, new HookedCodec(code, () -> {}))
                         .offerAsync("element")
                         .join());
+            case CODEC_FACTORY -> {
+                CodecFactory factory = classes -> {
+                    code.run();
+                    return new HookedCodec(name, () -> {}, () -> {});
+                };
+                grid.codecs().put(1, new CodecRegistry.Provider(name, 0, name, factory));
+                yield new Installed(
+                        () -> grid.<String>mapService(name + "-coded", name).put("key", "value"));
+            }
             case MAP_LISTENER -> new Installed(put, map.addListener((key, value, index) -> code.run()));
             case NODE_LISTENER -> {
                 NGridListener listener = node -> code.run();
@@ -201,10 +212,9 @@ enum CallbackKind {
         });
     }
 
-    private record HookedCodec(Runnable onEncode, Runnable onDecode) implements Codec<String> {
-        @Override
-        public String name() {
-            return "string";
+    private record HookedCodec(String name, Runnable onEncode, Runnable onDecode) implements Codec<String> {
+        HookedCodec(Runnable onEncode, Runnable onDecode) {
+            this("string", onEncode, onDecode);
         }
 
         @Override
