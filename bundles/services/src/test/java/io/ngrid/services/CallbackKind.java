@@ -1,24 +1,30 @@
 package io.ngrid.services;
 
+import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecFactory;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
+import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.HeldLock;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridBackups;
+import io.ngrid.node.client.ListenerHost;
 import io.ngrid.spi.view.NodeView;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -46,6 +52,9 @@ enum CallbackKind {
     NODE_LISTENER(NGridListener.class, RunsOn.DEDICATED_THREAD),
     WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
     DELIVERY_WORKER(DeliveryListener.class, RunsOn.DEDICATED_THREAD),
+    LOCK_LOSS(Runnable.class, RunsOn.DEDICATED_THREAD),
+    SINGLETON_START(ClusterSingleton.class, RunsOn.DEDICATED_THREAD),
+    SINGLETON_STOP(ClusterSingleton.class, RunsOn.DEDICATED_THREAD),
     COMPUTE(BiFunction.class, RunsOn.CALLER),
     COMPUTE_IF_ABSENT(Function.class, RunsOn.CALLER),
     FOR_EACH(BiConsumer.class, RunsOn.CALLER),
@@ -85,6 +94,7 @@ enum CallbackKind {
     boolean existsAsService() {
         return switch (this) {
             case FAILED_CREATION_COMPLETION, UNDECODABLE_POLL_COMPLETION, NODE_LISTENER, PROGRESS -> false;
+            case LOCK_LOSS, SINGLETON_START, SINGLETON_STOP -> false;
             default -> type != Codec.class && type != CodecFactory.class;
         };
     }
@@ -167,6 +177,9 @@ enum CallbackKind {
             case DELIVERY_WORKER ->
                 new Installed(offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, (DeliveryListener<String>)
                         delivery -> code.run()));
+            case LOCK_LOSS -> lockLoss((ListenerHost) grid.node(), name, code);
+            case SINGLETON_START -> singleton(grid, name, code, () -> {});
+            case SINGLETON_STOP -> singleton(grid, name, () -> {}, code);
             case COMPUTE -> new Installed(() -> map.compute("key", (key, value) -> function.apply(key)));
             case COMPUTE_IF_ABSENT ->
                 new Installed(() -> map.computeIfAbsent("key" + counter.incrementAndGet(), function));
@@ -210,6 +223,45 @@ enum CallbackKind {
                         .join();
             }
         });
+    }
+
+    /** Each firing loses a new lock, because one whose callback blocks is not released. */
+    private static Installed lockLoss(ListenerHost node, String name, Runnable code) {
+        List<HeldLock> locks = new CopyOnWriteArrayList<>();
+        AtomicBoolean closed = new AtomicBoolean();
+        return new Installed(
+                () -> {
+                    HeldLock lock = node.withLocksOf(name)
+                            .lock(name + locks.size(), DistributedLock.MAX_LEASE)
+                            .acquire();
+                    locks.add(lock);
+                    lock.onLost(code);
+                    if (closed.get()) {
+                        lock.close();
+                    }
+                    node.closeLocks(name);
+                },
+                () -> {
+                    closed.set(true);
+                    locks.forEach(HeldLock::close);
+                });
+    }
+
+    /** Needs no trigger: it gives its lock up after each start, and is therefore stopped and started again. */
+    private static Installed singleton(SingleNodeFixture grid, String name, Runnable onStart, Runnable onStop) {
+        ClusterSingleton singleton = new ClusterSingleton() {
+            @Override
+            public void start(HeldLock lock) {
+                onStart.run();
+                lock.close();
+            }
+
+            @Override
+            public void stop() {
+                onStop.run();
+            }
+        };
+        return new Installed(() -> {}, grid.node().singleton(name, DistributedLock.MAX_LEASE, singleton));
     }
 
     private record HookedCodec(String name, Runnable onEncode, Runnable onDecode) implements Codec<String> {

@@ -107,6 +107,7 @@ class CallbackMisbehaviourTest {
         grid.map(name).put("key", "value");
         assertThat(change.get()).isEqualTo("value");
         subscription.close();
+        grid.node().lock(name).acquire().close();
         CompletableFuture<NGridNode> notified = new CompletableFuture<>();
         grid.node().addListener(notified::complete);
         assertThat(notified.get()).isSameAs(grid.node());
@@ -290,14 +291,17 @@ class CallbackMisbehaviourTest {
                 "AtomicPart",
                 "ClusterReady",
                 "Delivery",
+                "DistributedLock",
                 "DistributedMap",
                 "DistributedQueue",
+                "HeldLock",
                 "MapSubscription",
                 "NGridNode",
                 "NodeView",
                 "QueueAdmin",
                 "QueueConsumer",
-                "QueueElement");
+                "QueueElement",
+                "SingletonRegistration");
         Set<String> data = Set.of("Collection", "List", "Map", "Set", "Path");
         Set<Class<?>> found = new HashSet<>();
         for (Class<?> type : apiTypes()) {
