@@ -3,6 +3,7 @@ package io.ngrid.benchmarks;
 import io.ngrid.benchmarks.cluster.ClusterBench;
 import io.ngrid.benchmarks.cluster.FailoverBench;
 import io.ngrid.benchmarks.cluster.GrowthBench;
+import io.ngrid.benchmarks.cluster.KeysBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.peers.Contenders;
@@ -23,9 +24,11 @@ public final class Bench {
     private static final String USAGE = """
             usage: bench storage|cluster [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
                    bench failover [--kills N] [--out DIR]
+                   bench keys [--quick] [--out DIR]
               storage      compare the local queue with other stores
               cluster      compare a three-node cluster with other products, and measure how it scales
               failover     measure how long callers wait after the leader is killed
+              keys            compare offers and receives that use deduplication and ordering keys with plain ones
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);
                            may be repeated
@@ -63,6 +66,10 @@ public final class Bench {
         String command = String.join(" ", arguments);
         if (remaining.equals(List.of("cluster"))) {
             cluster(only, quick, round, out, command);
+            return;
+        }
+        if (remaining.equals(List.of("keys"))) {
+            System.out.print(new KeysBench(quick ? 20_000 : 100_000, quick ? 3 : 9).run(out));
             return;
         }
         if (remaining.equals(List.of("failover"))) {

@@ -1,0 +1,135 @@
+package io.ngrid.benchmarks.cluster;
+
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OfferResult;
+import io.ngrid.benchmarks.Rounds;
+import io.ngrid.benchmarks.Table;
+import io.ngrid.benchmarks.Workspace;
+import io.ngrid.testkit.Ports;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Compares offers and receives that use keys with plain ones, in alternating rounds on one three-node cluster. */
+public final class KeysBench {
+    private static final int ELEMENT_BYTES = 1_024;
+    private static final int ORDERING_KEYS = 1_000;
+    private static final int IN_FLIGHT = 1_000;
+    private static final int RECEIVERS = 4;
+    private static final int RECEIVE_BATCH = 100;
+    private static final int WARM_UP_ROUNDS = 3;
+
+    private final int elements;
+    private final int rounds;
+
+    public KeysBench(int elements, int rounds) {
+        this.elements = elements;
+        this.rounds = rounds;
+    }
+
+    public Table run(Path out) throws Exception {
+        Path directory = Workspace.empty(out.resolve("keys"));
+        Rounds<String> offers = new Rounds<>();
+        Rounds<String> receives = new Rounds<>();
+        try (NGridCluster cluster = new NGridCluster(directory, Ports.free(3))) {
+            for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
+                System.err.println("keys: round " + (round + WARM_UP_ROUNDS + 1) + " of " + (rounds + WARM_UP_ROUNDS));
+                for (String kind : round % 2 == 0 ? List.of("plain", "keys") : List.of("keys", "plain")) {
+                    DistributedQueue<byte[]> queue = cluster.queue(kind);
+                    double offered = offer(queue, kind.equals("keys"), round);
+                    double received = receive(queue);
+                    if (round >= 0) {
+                        offers.add(kind, offered);
+                        receives.add(kind, received);
+                    }
+                }
+            }
+            cluster.verify();
+        } finally {
+            Workspace.delete(directory);
+        }
+        Table table = new Table(
+                "Elements of 1 KiB per second; medians of " + rounds + " rounds", "", "plain", "with keys", "ratio");
+        row(table, "offer, 1,000 in flight", offers);
+        row(table, "receive and acknowledge", receives);
+        return table;
+    }
+
+    private static void row(Table table, String name, Rounds<String> rates) {
+        table.row(
+                name,
+                Table.number(rates.median("plain")),
+                Table.number(rates.median("keys")),
+                Table.number(rates.ratio("keys", "plain")));
+    }
+
+    private double offer(DistributedQueue<byte[]> queue, boolean keyed, int round) throws InterruptedException {
+        Semaphore permits = new Semaphore(IN_FLIGHT);
+        AtomicInteger added = new AtomicInteger();
+        long start = System.nanoTime();
+        for (int i = 0; i < elements; i++) {
+            permits.acquire();
+            byte[] element = new byte[ELEMENT_BYTES];
+            CompletableFuture<?> call = keyed
+                    ? queue.offerAsync(
+                            element,
+                            OfferOptions.NONE
+                                    .withDeduplicationKey(round + "-" + i)
+                                    .withOrderingKey("account-" + i % ORDERING_KEYS))
+                    : queue.offerAsync(element);
+            var unused = call.whenComplete((result, error) -> {
+                if (result instanceof OfferResult offer ? offer.status() == OfferResult.Status.ADDED : error == null) {
+                    added.incrementAndGet();
+                }
+                permits.release();
+            });
+        }
+        permits.acquire(IN_FLIGHT);
+        double rate = rateSince(start);
+        if (added.get() != elements) {
+            throw new IllegalStateException("only " + added + " of " + elements + " offers were added");
+        }
+        return rate;
+    }
+
+    private double receive(DistributedQueue<byte[]> queue) throws Exception {
+        AtomicInteger left = new AtomicInteger(elements);
+        CompletableFuture<Long> finished = new CompletableFuture<>();
+        Callable<Integer> receiver = () -> {
+            while (left.get() > 0) {
+                List<Delivery<byte[]>> batch =
+                        queue.receive(RECEIVE_BATCH, Duration.ofMillis(100), Duration.ofMinutes(1));
+                CompletableFuture.allOf(batch.stream().map(Delivery::ackAsync).toArray(CompletableFuture<?>[]::new))
+                        .join();
+                if (left.addAndGet(-batch.size()) == 0) {
+                    finished.complete(System.nanoTime());
+                }
+            }
+            return 0;
+        };
+        ExecutorService threads = Executors.newFixedThreadPool(RECEIVERS);
+        long start = System.nanoTime();
+        try {
+            for (Future<Integer> result : threads.invokeAll(Collections.nCopies(RECEIVERS, receiver))) {
+                result.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        return elements * 1e9 / (finished.join() - start);
+    }
+
+    private double rateSince(long start) {
+        return elements * 1e9 / (System.nanoTime() - start);
+    }
+}
