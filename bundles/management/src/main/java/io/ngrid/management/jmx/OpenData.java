@@ -17,10 +17,14 @@ import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HexFormat;
 
 /** Converts the results of the management service to the records that the MXBeans expose as composite data. */
 final class OpenData {
+    private static final String HTML = "<html>";
+
     private OpenData() {}
 
     static LatencyInfo of(Latency latency) {
@@ -34,7 +38,7 @@ final class OpenData {
                 finding.code(),
                 finding.subject().name(),
                 finding.name(),
-                finding.summary(),
+                plain(finding.summary()),
                 finding.advice());
     }
 
@@ -43,7 +47,7 @@ final class OpenData {
                 node.node(),
                 node.address(),
                 node.state(),
-                node.reason(),
+                plain(node.reason()),
                 node.leader(),
                 node.role().toString(),
                 node.version(),
@@ -79,23 +83,27 @@ final class OpenData {
 
     static ConsumerInfo of(ConsumerReport consumer) {
         return new ConsumerInfo(
-                consumer.queue(), consumer.node(), consumer.bundle(), consumer.idleMillis(), of(consumer.handling()));
+                consumer.queue(),
+                consumer.node(),
+                plain(consumer.bundle()),
+                consumer.idleMillis(),
+                of(consumer.handling()));
     }
 
     static EventInfo of(ClusterEvent event) {
         return new EventInfo(
                 Instant.ofEpochMilli(event.timeMillis()).toString(),
                 event.node(),
-                event.user(),
+                plain(event.user()),
                 event.channel().name(),
                 event.action(),
-                event.target(),
+                plain(event.target()),
                 event.succeeded(),
-                event.result());
+                plain(event.result()));
     }
 
     static ElementInfo of(ElementView element) {
-        Content content = element.content();
+        Content content = plain(element.content());
         return new ElementInfo(
                 element.sequence(),
                 element.state().name(),
@@ -103,7 +111,7 @@ final class OpenData {
                 element.ageMillis(),
                 element.remainingMillis(),
                 element.node(),
-                element.reason(),
+                plain(element.reason()),
                 content.format().name(),
                 content.text(),
                 content.sizeBytes(),
@@ -118,5 +126,28 @@ final class OpenData {
     /** An ISO 8601 time to the second; empty for 0. */
     static String time(long epochMillis) {
         return epochMillis == 0 ? "" : Instant.ofEpochSecond(epochMillis / 1000).toString();
+    }
+
+    /** JConsole renders an item of composite data that starts like this as HTML, which can load remote images. */
+    private static boolean isMarkup(String text) {
+        return text.regionMatches(true, 0, HTML, 0, HTML.length());
+    }
+
+    private static String plain(String text) {
+        return isMarkup(text) ? " " + text : text;
+    }
+
+    /** Content must stay exact, so it changes its format instead. */
+    private static Content plain(Content content) {
+        if (!isMarkup(content.text())) {
+            return content;
+        }
+        String hex = "0x" + HexFormat.of().formatHex(content.text().getBytes(StandardCharsets.UTF_8));
+        return new Content(
+                Content.Format.HEX,
+                hex,
+                content.sizeBytes(),
+                content.truncated(),
+                "JConsole would render this text as HTML; showElement shows it as text");
     }
 }

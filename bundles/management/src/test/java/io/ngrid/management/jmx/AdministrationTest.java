@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.DeadLetter;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConsumerInfo;
+import io.ngrid.management.ElementInfo;
 import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LatencyInfo;
@@ -16,8 +18,11 @@ import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueInfo;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.service.ManagementService;
+import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.Latency;
@@ -221,6 +226,21 @@ class AdministrationTest {
         assertThat(new ClusterBean(management).getMBeanInfo().getOperations())
                 .extracting(MBeanOperationInfo::getName)
                 .containsExactly("findEvents", "readEvents", "showOverview", "createMap", "createQueue");
+    }
+
+    @Test
+    void compositeDataIsNeverRenderedAsHtml() {
+        String markup = "<HTML>a";
+        ElementView element = new ElementView(
+                1, ElementState.DEAD, 1, 0, -1, "", markup, new Content(Content.Format.TEXT, markup, 7, false, ""));
+        view.audit(new Actor(markup, Actor.Channel.HTTP), "queue-create", markup, false, markup);
+
+        ElementInfo info = OpenData.of(element);
+        EventInfo event = cluster.readEvents(1).get(0);
+        assertThat(List.of(info.format(), info.content())).containsExactly("HEX", "0x3c48544d4c3e61");
+        assertThat(List.of(info.reason(), event.user(), event.target(), event.result()))
+                .containsOnly(" " + markup);
+        assertThat(Lines.text(element)).startsWith("sequence 1").endsWith(markup);
     }
 
     @Test
