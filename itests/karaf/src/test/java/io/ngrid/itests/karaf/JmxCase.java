@@ -15,7 +15,6 @@ import io.ngrid.api.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Dictionary;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -347,36 +346,32 @@ public class JmxCase extends KarafTestSupport {
         awaitUnregistered(queue);
     }
 
-    /** An upgrade keeps the installed ACL files, which do not list the operations that it adds. */
+    /**
+     * An upgrade keeps the installed ACL files, which do not list the operations that it adds, so Karaf applies its
+     * defaults. It applies the same defaults to a type without a file.
+     */
     @Test
     public void operationsThatTheAclDoesNotListRequireAdmin() throws Exception {
-        try (JMXConnector login = User.create("manager", "viewer").connect(getJmxServiceUrl())) {
+        String unlisted = "io.ngrid:type=Unlisted,node=node-1";
+        try (JMXConnector manager = User.create("manager", "viewer").connect(getJmxServiceUrl())) {
             Set<String> allowed = new TreeSet<>();
             for (String name : List.of(CLUSTER, NODE, QUEUE, MAP)) {
-                ObjectName bean = new ObjectName(name);
-                var acl = configurationAdmin.getConfiguration("jmx.acl.io.ngrid." + bean.getKeyProperty("type"), null);
-                Dictionary<String, Object> installed = acl.getProperties();
-                assertFalse(name, allowedOperations(login, bean).isEmpty());
-                try {
-                    Dictionary<String, Object> older = acl.getProperties();
-                    Arrays.stream(server.getMBeanInfo(bean).getOperations())
-                            .forEach(operation -> older.remove(operation.getName()));
-                    acl.update(older);
-                    allowed.addAll(allowedOperations(login, bean));
-                    assertEquals(
-                            server.getMBeanInfo(bean).getOperations().length,
-                            allowedOperations(connector, bean).size());
-                } finally {
-                    acl.update(installed);
-                }
+                MBeanOperationInfo[] operations =
+                        server.getMBeanInfo(new ObjectName(name)).getOperations();
+                assertFalse(name, allowedOperations(manager, name, operations).isEmpty());
+                assertEquals(
+                        operations.length,
+                        allowedOperations(connector, unlisted, operations).size());
+                allowed.addAll(allowedOperations(manager, unlisted, operations));
             }
             assertEquals(Set.of("getText"), allowed); // every release's ACL lists it
         }
     }
 
-    private List<String> allowedOperations(JMXConnector login, ObjectName bean) throws Exception {
+    private static List<String> allowedOperations(JMXConnector login, String bean, MBeanOperationInfo[] operations)
+            throws Exception {
         List<String> allowed = new ArrayList<>();
-        for (MBeanOperationInfo operation : server.getMBeanInfo(bean).getOperations()) {
+        for (MBeanOperationInfo operation : operations) {
             String[] signature = Arrays.stream(operation.getSignature())
                     .map(MBeanParameterInfo::getType)
                     .toArray(String[]::new);
@@ -384,7 +379,7 @@ public class JmxCase extends KarafTestSupport {
                     .invoke(
                             new ObjectName("org.apache.karaf:type=security,area=jmx,name=root"),
                             "canInvoke",
-                            new Object[] {bean.toString(), operation.getName(), signature},
+                            new Object[] {bean, operation.getName(), signature},
                             new String[] {"java.lang.String", "java.lang.String", String[].class.getName()})) {
                 allowed.add(operation.getName());
             }
