@@ -10,6 +10,7 @@ import io.ngrid.console.http.Requests;
 import io.ngrid.console.http.Response;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.testkit.Ports;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,6 +96,26 @@ class WebConsoleTest {
             assertThat(calls.get(0).call()).isEqualTo("503 unavailable");
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void slowLoginFormsAreBoundedAndDoNotBlockOtherClients() throws InterruptedException {
+        Semaphore entered = new Semaphore(0);
+        Semaphore released = new Semaphore(0);
+        Request slow = new Request(
+                "POST", "/api/login", "", false, "127.0.0.1", Requests.with().headers(), () -> {
+                    entered.release();
+                    released.acquireUninterruptibly();
+                    throw new IOException("timed out");
+                });
+        try {
+            IntStream.range(0, 8).forEach(i -> new Thread(() -> console.handle(slow)).start());
+            entered.acquire(8);
+            assertThat(console.send(slow).error()).isEqualTo("503 busy");
+            console.get("overview", "").ok();
+        } finally {
+            released.release(8);
         }
     }
 

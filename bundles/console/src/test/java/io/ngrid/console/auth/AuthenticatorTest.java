@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -191,6 +192,27 @@ class AuthenticatorTest {
 
         IntStream.range(0, LoginThrottle.MAX_TRACKED).forEach(i -> throttle.failed("address-" + i, "alice"));
         assertThat(throttle.waitMillis("first", "alice")).isZero();
+    }
+
+    @Test
+    void aRealmThatHangsOccupiesABoundedNumberOfThreads() throws InterruptedException {
+        Semaphore entered = new Semaphore(0);
+        Semaphore released = new Semaphore(0);
+        Authenticator hanging = new Authenticator(
+                (user, password, address) -> {
+                    entered.release();
+                    released.acquireUninterruptibly();
+                    return Optional.of(Set.of("viewer"));
+                },
+                now::get);
+        Runnable login = () -> hanging.authenticate(with("Authorization", basic("alice", PASSWORD)));
+        try {
+            IntStream.range(0, 16).forEach(i -> new Thread(login).start());
+            entered.acquire(16);
+            assertThat(status(login)).isEqualTo(503);
+        } finally {
+            released.release(16);
+        }
     }
 
     private String cookie(Request request) {

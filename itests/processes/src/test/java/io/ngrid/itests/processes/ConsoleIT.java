@@ -9,9 +9,12 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ngrid.demo.KarafInstance;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,6 +122,27 @@ class ConsoleIT {
         }
 
         await().until(() -> json(session(client, cookie)).path("node").asText(), node.nodeId()::equals);
+    }
+
+    @Test
+    void aHostNameCanBeAllowedWithoutARestart() throws IOException {
+        KarafInstance node = CLUSTER.follower();
+        assertThat(statusLine(node, "grid.example")).contains(" 421 ");
+
+        KarafNodes.shell(node, "system:property -p ngrid.console.hosts grid.example");
+        assertThat(statusLine(node, "grid.example")).contains(" 200 ");
+    }
+
+    /** Uses a socket, because the JDK's client does not let callers set the Host header. */
+    private static String statusLine(KarafInstance node, String host) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.httpPort())) {
+            String request = "GET /ngrid/ HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     private static String logIn(ConsoleClient client) {
