@@ -72,6 +72,8 @@ public final class MetricsServlet extends HttpServlet {
             Exposition.write(monitoring, out);
             // Not after a failure: closing would send the incomplete output as a successful scrape.
             out.close();
+        } catch (IOException e) {
+            // The client has disconnected, as after a scrape timeout. The server would log a stack trace each time.
         } finally {
             scrapes.release();
         }

@@ -20,7 +20,7 @@ final class Prometheus implements AutoCloseable {
 
     Prometheus(Path directory, Path rules, List<Integer> targets) throws IOException {
         Path configuration = Files.writeString(directory.resolve("prometheus.yaml"), """
-                global: {scrape_interval: 2s, evaluation_interval: 2s}
+                global: {scrape_interval: 5s, evaluation_interval: 2s}
                 rule_files: ["%s"]
                 scrape_configs:
                   - job_name: ngrid
