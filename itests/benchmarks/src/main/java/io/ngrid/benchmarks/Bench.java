@@ -28,7 +28,7 @@ public final class Bench {
               storage      compare the local queue with other stores
               cluster      compare a three-node cluster with other products, and measure how it scales
               failover     measure how long callers wait after the leader is killed
-              keys            compare offers and receives that use deduplication and ordering keys with plain ones
+              keys         compare offers and receives that use deduplication and ordering keys with plain ones
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);
                            may be repeated
