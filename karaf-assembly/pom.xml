@@ -138,6 +138,7 @@
             <feature>felix-http</feature>
             <feature>ngrid</feature>
             <feature>ngrid-metrics</feature>
+            <feature>ngrid-json</feature>
             <feature>ngrid-console</feature>
           </bootFeatures>
           <!-- In the system repository, not installed. -->

@@ -34,6 +34,7 @@
     <publish module="management"/>
     <publish module="shell"/>
     <publish module="metrics"/>
+    <publish module="json"/>
     <publish module="console"/>
     <publish module="ngrid" artifact="ngrid"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>

@@ -32,6 +32,11 @@
       <condition>ngrid-console</condition>
       <bundle>mvn:io.ngrid/ngrid-console/${project.version}</bundle>
     </conditional>
+    <conditional>
+      <condition>ngrid-json</condition>
+      <!-- Below the default level, so that the codec starts before the applications and stops after them. -->
+      <bundle start-level="79">mvn:io.ngrid/ngrid-json/${project.version}</bundle>
+    </conditional>
   </feature>
 
   <!-- These two do not install an HTTP server, because Karaf's servers listen on all addresses by default. -->
@@ -43,6 +48,10 @@
   <feature name="ngrid-console" version="${project.version}" description="Web console and JSON API; needs felix-http or http-whiteboard">
     <feature>ngrid</feature>
     <requirement>osgi.implementation;filter:="(osgi.implementation=osgi.http)"</requirement>
+  </feature>
+
+  <feature name="ngrid-json" version="${project.version}" description="The codec json">
+    <feature>ngrid</feature>
   </feature>
 
   <feature name="ngrid-core" version="${project.version}" description="NGrid without configuration and shell commands">
