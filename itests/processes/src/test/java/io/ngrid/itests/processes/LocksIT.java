@@ -97,20 +97,23 @@ class LocksIT {
         cluster.startAll();
         cluster.awaitLeader(PlainCluster.LONG);
         cluster.nodes().forEach(node -> node.send(register));
-        Event first = awaitAfter(0, cluster.nodes(), "started");
+        Event running = awaitAfter(0, cluster.nodes(), "started");
 
-        first.node().send("withdraw");
-        Event stopped = awaitAfter(0, List.of(first.node()), "stopped");
-        Event second = awaitAfter(first.token(), cluster.others(first.node()), "started");
-        assertThat(second.millis()).isGreaterThanOrEqualTo(stopped.millis());
-        System.out.println("singleton moved " + (second.millis() - stopped.millis()) + " ms after a clean stop");
+        for (int round = 0; round < 5; round++) {
+            PlainProcess former = running.node();
+            former.send("withdraw");
+            Event stopped = awaitAfter(running.token() - 1, List.of(former), "stopped");
+            running = awaitAfter(running.token(), cluster.others(former), "started");
+            assertThat(running.millis()).isGreaterThanOrEqualTo(stopped.millis());
+            System.out.println("singleton moved " + (running.millis() - stopped.millis()) + " ms after a clean stop");
+            former.send(register);
+        }
 
-        first.node().send(register);
-        makeLeader(first.node());
+        makeLeader(cluster.others(running.node()).get(0));
         long killed = System.currentTimeMillis();
-        second.node().kill();
-        Event third = awaitAfter(second.token(), cluster.others(second.node()), "started");
-        System.out.println("singleton moved " + (third.millis() - killed)
+        running.node().kill();
+        Event next = awaitAfter(running.token(), cluster.others(running.node()), "started");
+        System.out.println("singleton moved " + (next.millis() - killed)
                 + " ms after the kill of a follower, with a lease of " + lease.toMillis() + " ms");
     }
 
