@@ -20,6 +20,7 @@ import java.util.List;
  *                  prints "wrote TOKEN" and "fenced TOKEN"
  * chain            prints "chain TOKEN ...": the offered tokens, in the order of the log
  * singleton LEASE  registers a singleton that prints "started TOKEN TIME" and "stopped TOKEN TIME"
+ * holds            prints "holds HELD STATUS": isHeld, and the status of a step under the singleton's lock
  * withdraw         closes that registration
  * </pre>
  */
@@ -38,6 +39,11 @@ final class LockCommands {
             }
             case "chain" -> PlainNode.print("chain " + String.join(" ", chain));
             case "singleton" -> REGISTRATIONS.add(node.singleton("job", lease(command), new Job()));
+            case "holds" -> {
+                HeldLock lock = Job.latest;
+                PlainNode.print("holds " + lock.isHeld() + " "
+                        + node.atomically(lock.holding()).status());
+            }
             default -> REGISTRATIONS.remove(0).close();
         }
     }
@@ -74,10 +80,13 @@ final class LockCommands {
     }
 
     private static final class Job implements ClusterSingleton {
+        static volatile HeldLock latest;
+
         private long token;
 
         @Override
         public void start(HeldLock lock) {
+            latest = lock;
             token = lock.token();
             PlainNode.print("started " + token + " " + System.currentTimeMillis());
         }
