@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridConfig;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.view.NodeView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -117,6 +120,53 @@ class ApiTest {
 
         assertThat(texts("queue=work")).containsExactlyInAnyOrder("a", "later", "d");
         assertThat(texts("queue=other")).containsExactly("b");
+    }
+
+    @Test
+    void showsKeysAndHeadersAndDoesNotDeliverAnElementThatWaitsForItsKey() {
+        DistributedQueue<String> queue = console.node.queue("keyed", Codecs.string());
+        OfferOptions options = OfferOptions.NONE.withOrderingKey("<k>").withHeader("trace", "\"a\"\n");
+        queue.offer("first", options);
+        String second = "queue=keyed&sequence=" + queue.offer("second", options).sequence();
+
+        JsonNode element = console.get("element", second).ok();
+        assertThat(Stream.of("/state", "/remainingMillis", "/orderingKey", "/headers/trace")
+                        .map(path -> element.at(path).asText()))
+                .containsExactly("DELAYED", "-1", "<k>", "\"a\"\n");
+        assertThat(console.get("elements", "queue=keyed&state=DELAYED").ok().findValuesAsText("remainingMillis"))
+                .containsExactly("-1");
+        assertThat(console.post("element/deliver", second).error()).isEqualTo("409 rejected");
+    }
+
+    @Test
+    void offersOnlyValidJsonToAJsonQueue() {
+        result("queue/create", "queue=documents&codec=json&dedup.window=2h");
+        result("queue/offer", "queue=documents&text=[1]");
+
+        assertThat(console.post("queue/offer", "queue=documents&text=[1").error())
+                .isEqualTo("400 invalid");
+        assertThat(texts("queue=documents")).containsExactly("[1]");
+        assertThat(console.get("queue/settings", "queue=documents")
+                        .ok()
+                        .at("/settings/dedup.window")
+                        .asText())
+                .isEqualTo("2h");
+    }
+
+    @Test
+    void listsHeldLocksWithTheirExactTokens() throws InterruptedException {
+        ((NodeView) console.node).raiseTokens(1L << 53);
+        try (HeldLock lock = console.node.lock("report", LONG).acquire()) {
+            await().untilAsserted(() -> {
+                JsonNode page = console.get("locks", "filter=REP&sort=node").ok();
+                assertThat(page.findValuesAsText("name")).containsExactly("report");
+                assertThat(page.at("/locks/0/token").textValue()).isEqualTo(Long.toString(lock.token()));
+                assertThat(page.at("/locks/0/node").asText()).isEqualTo("node-1");
+                assertThat(page.at("/locks/0/leaseMillis").asLong()).isEqualTo(LONG.toMillis());
+            });
+        }
+        await().untilAsserted(() ->
+                assertThat(console.get("locks", "").ok().get("locks")).isEmpty());
     }
 
     @Test

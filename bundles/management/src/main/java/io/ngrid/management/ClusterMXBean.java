@@ -44,6 +44,12 @@ public interface ClusterMXBean {
     @Description("Consumers as structured data.")
     List<ConsumerInfo> getConsumerData();
 
+    @Description("One line per held lock or running singleton, with its node, token and lease.")
+    List<String> getLocks();
+
+    @Description("Held locks and running singletons as structured data.")
+    List<LockInfo> getLockData();
+
     @Description("The last 100 administrative changes, elections and membership changes, newest first.")
     List<String> getEvents();
 
@@ -70,4 +76,8 @@ public interface ClusterMXBean {
             @Description(
                             "Keys of a map's configuration file, as in 'value.codec=bytes; ttl=1h'; empty for the defaults.")
                     String settings);
+
+    @Description(
+            "Makes all future fencing tokens higher than a floor, as needed after a restore. Tokens are never lowered.")
+    String raiseTokens(@Description("The highest token that an external system has seen.") long floor);
 }

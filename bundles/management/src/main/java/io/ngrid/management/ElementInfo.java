@@ -1,7 +1,10 @@
 package io.ngrid.management;
 
+import java.util.Map;
+import javax.management.ConstructorParameters;
+
 /**
- * An element of a queue. Its content and reason are untrusted text.
+ * An element of a queue. Its content, reason, ordering key and headers are untrusted text.
  *
  * @param sequence identifies it within its queue
  * @param state READY, DELAYED, IN_FLIGHT or DEAD
@@ -15,6 +18,8 @@ package io.ngrid.management;
  * @param sizeBytes the size of its encoded form
  * @param truncated whether the content is incomplete
  * @param note why the content is in hexadecimal; otherwise empty
+ * @param orderingKey its ordering key, or empty; a delayed element without a remaining delay waits for this key
+ * @param headers its headers by name
  */
 public record ElementInfo(
         long sequence,
@@ -28,4 +33,51 @@ public record ElementInfo(
         String content,
         int sizeBytes,
         boolean truncated,
-        String note) {}
+        String note,
+        String orderingKey,
+        Map<String, String> headers) {
+    /** Creates an element without an ordering key or headers. A proxy uses this for the data of an older node. */
+    @ConstructorParameters({
+        "sequence",
+        "state",
+        "attempts",
+        "ageMillis",
+        "remainingMillis",
+        "node",
+        "reason",
+        "format",
+        "content",
+        "sizeBytes",
+        "truncated",
+        "note"
+    })
+    public ElementInfo(
+            long sequence,
+            String state,
+            int attempts,
+            long ageMillis,
+            long remainingMillis,
+            String node,
+            String reason,
+            String format,
+            String content,
+            int sizeBytes,
+            boolean truncated,
+            String note) {
+        this(
+                sequence,
+                state,
+                attempts,
+                ageMillis,
+                remainingMillis,
+                node,
+                reason,
+                format,
+                content,
+                sizeBytes,
+                truncated,
+                note,
+                "",
+                Map.of());
+    }
+}

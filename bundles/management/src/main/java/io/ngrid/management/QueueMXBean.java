@@ -36,7 +36,9 @@ public interface QueueMXBean {
     @Description(value = "Elements delivered to a consumer but not yet acknowledged or released.", unit = "elements")
     long getInFlight();
 
-    @Description(value = "Elements whose delay has not elapsed.", unit = "elements")
+    @Description(
+            value = "Elements whose delay has not elapsed, or that wait for their ordering key.",
+            unit = "elements")
     long getDelayed();
 
     @Description(value = "Dead letters of the queue.", unit = "elements")
@@ -94,10 +96,14 @@ public interface QueueMXBean {
     @Description(value = "Maximum total size of the elements; -1 if unlimited.", unit = "bytes")
     long getCapacityBytes();
 
+    @Description(value = "Time for which deduplication keys are remembered.", unit = "ms")
+    long getDedupWindowMillis();
+
     @Description("Whether the queue has the setting order = strict.")
     boolean isStrictOrder();
 
-    @Description("Offers a text element and returns false if the queue is full. Requires the string or bytes codec.")
+    @Description(
+            "Offers a text element and returns false if the queue is full. Requires the string, bytes or json codec.")
     boolean offerText(@Description("The element.") String text);
 
     @Description("Removes and returns the head, or null if the queue is empty. Binary data is shown in hexadecimal.")
@@ -160,7 +166,7 @@ public interface QueueMXBean {
     @Description("Returns one dead letter to the queue, with its attempts reset.")
     String retryElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
 
-    @Description("Ends the delay of one element.")
+    @Description("Ends the delay of one element. Fails if the element waits for its ordering key.")
     String deliverElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
 
     @Description("Atomically moves one element to the end of another queue.")

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Filters, sorts and pages queues or maps.
+ * Filters, sorts and pages queues, maps or locks.
  *
  * @param member the name of the list in the result
  * @param orders the values of the parameter {@code sort}
@@ -40,6 +40,11 @@ record Listing<T>(String member, Function<T, String> name, Map<String, Comparato
                     "name", Comparator.comparing(MapSummary::name),
                     "size", Comparator.comparingLong(MapSummary::size),
                     "bytes", Comparator.comparingLong(MapSummary::bytes)));
+
+    static final Listing<LockSummary> LOCKS = new Listing<>(
+            "locks",
+            LockSummary::name,
+            Map.of("name", Comparator.comparing(LockSummary::name), "node", Comparator.comparing(LockSummary::node)));
 
     Object page(Call call, Stream<T> all) {
         Parameters parameters = call.parameters();

@@ -45,6 +45,11 @@ final class MonitoringRoutes {
                     List.of("map"),
                     call -> Map.of(
                             "map", find("map", call.map(), call.monitoring().maps(), MapSummary::name))),
+            monitor(
+                    "locks",
+                    List.of("filter", "sort", "order", "offset", "limit"),
+                    call -> Listing.LOCKS.page(
+                            call, call.monitoring().locks().stream().map(LockSummary::of))),
             monitor("events", List.of("filter", "limit"), MonitoringRoutes::events));
 
     private record Nodes(Overview.Cluster cluster, List<NodeSummary> nodes) {}

@@ -4,6 +4,7 @@ import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConsumerInfo;
 import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
+import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
 import io.ngrid.management.QueueInfo;
 import io.ngrid.spi.admin.Finding;
@@ -110,6 +111,16 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     }
 
     @Override
+    public List<String> getLocks() {
+        return monitoring.locks().stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<LockInfo> getLockData() {
+        return monitoring.locks().stream().map(OpenData::of).toList();
+    }
+
+    @Override
     public List<String> getEvents() {
         return monitoring.events(RECENT_EVENTS).stream().map(Lines::of).toList();
     }
@@ -141,6 +152,11 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     @Override
     public String createMap(String name, String settings) {
         return operation(() -> management.maps(Caller.actor()).create(name, Arguments.settings(settings)));
+    }
+
+    @Override
+    public String raiseTokens(long floor) {
+        return operation(() -> management.cluster(Caller.actor()).raiseTokens(floor));
     }
 
     private Stream<QueueSummary> sourceQueues() {

@@ -12,11 +12,13 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.LockView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -78,6 +80,12 @@ final class Lines {
         return Printable.of(line);
     }
 
+    static String of(LockView lock) {
+        return Printable.of(lock.name() + ": held on " + lock.node() + "; token " + lock.token() + "; "
+                + duration(lock.remainingMillis()) + " of " + duration(lock.leaseMillis()) + " left"
+                + (lock.owner().isEmpty() ? "" : "; " + lock.owner()));
+    }
+
     static String of(ClusterEvent event) {
         String actor =
                 event.channel() == Actor.Channel.CLUSTER ? "" : " by " + event.user() + " via " + event.channel();
@@ -123,8 +131,16 @@ final class Lines {
     }
 
     private static String facts(ElementView element) {
-        return facts(
-                element.attempts(), element.ageMillis(), element.remainingMillis(), element.node(), element.reason());
+        StringJoiner lines = new StringJoiner("\n");
+        lines.add(facts(
+                element.attempts(), element.ageMillis(), element.remainingMillis(), element.node(), element.reason()));
+        if (!element.orderingKey().isEmpty()) {
+            lines.add((element.waitsForKey() ? "waits for its key: " : "ordering key: ")
+                    + Printable.of(element.orderingKey()));
+        }
+        new TreeMap<>(element.headers())
+                .forEach((name, value) -> lines.add(Printable.of("header " + name + ": " + value)));
+        return lines.toString();
     }
 
     private static String facts(int attempts, long ageMillis, long remainingMillis, String node, String reason) {

@@ -6,6 +6,7 @@ import io.ngrid.management.ElementPageInfo;
 import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LatencyInfo;
+import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
 import io.ngrid.management.QueueInfo;
 import io.ngrid.spi.admin.Content;
@@ -17,9 +18,12 @@ import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.LockView;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Converts the results of the management service to the records that the MXBeans expose as composite data. */
 final class OpenData {
@@ -90,6 +94,16 @@ final class OpenData {
                 of(consumer.handling()));
     }
 
+    static LockInfo of(LockView lock) {
+        return new LockInfo(
+                lock.name(),
+                lock.token(),
+                lock.node(),
+                plain(lock.owner()),
+                lock.leaseMillis(),
+                lock.remainingMillis());
+    }
+
     static EventInfo of(ClusterEvent event) {
         return new EventInfo(
                 Instant.ofEpochMilli(event.timeMillis()).toString(),
@@ -116,7 +130,9 @@ final class OpenData {
                 content.text(),
                 content.sizeBytes(),
                 content.truncated(),
-                content.note());
+                content.note(),
+                plain(element.orderingKey()),
+                plain(element.headers()));
     }
 
     static ElementPageInfo of(QueueOperations.Page page) {
@@ -133,8 +149,15 @@ final class OpenData {
         return text.regionMatches(true, 0, HTML, 0, HTML.length());
     }
 
+    /** Markup that already follows a space gets one too, so that different keys and header names stay different. */
     private static String plain(String text) {
-        return isMarkup(text) ? " " + text : text;
+        return isMarkup(text.stripLeading()) ? " " + text : text;
+    }
+
+    private static Map<String, String> plain(Map<String, String> headers) {
+        Map<String, String> plain = new TreeMap<>();
+        headers.forEach((name, value) -> plain.put(plain(name), plain(value)));
+        return plain;
     }
 
     /** Content must stay exact, so it changes its format instead. */

@@ -184,6 +184,12 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public long getDedupWindowMillis() {
+        return Objects.requireNonNullElse(applied().settings().dedupWindow(), DeliverySettings.DEFAULT_DEDUP_WINDOW)
+                .toMillis();
+    }
+
+    @Override
     public boolean isStrictOrder() {
         return Objects.requireNonNullElse(applied().settings().strict(), false);
     }

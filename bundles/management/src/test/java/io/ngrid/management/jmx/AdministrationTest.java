@@ -7,12 +7,14 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.Printable;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConsumerInfo;
 import io.ngrid.management.ElementInfo;
 import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LatencyInfo;
+import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueInfo;
@@ -26,6 +28,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
@@ -45,6 +48,7 @@ import javax.management.MBeanOperationInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import javax.management.remote.JMXPrincipal;
 import javax.security.auth.Subject;
 import org.junit.jupiter.api.AfterEach;
@@ -140,6 +144,7 @@ class AdministrationTest {
         assertThat(cluster.getQueueData()).extracting(QueueInfo::source).containsExactly("", "mail", "");
         assertThat(cluster.getConsumerData()).extracting(ConsumerInfo::bundle).containsExactly("shop [7]");
         assertThat(orders.getConsumers()).containsExactly("orders: shop [7] on node-2; handling p99 1.0 ms; idle 3 s");
+        assertThat(orders.getDedupWindowMillis()).isEqualTo(300_000);
         assertThat(orders.getConsumerCount()).isEqualTo(1);
         assertThat(orders.getHandlingP99Micros()).isEqualTo(1_000);
     }
@@ -225,7 +230,7 @@ class AdministrationTest {
     void listsReadOnlyOperationsFirst() {
         assertThat(new ClusterBean(management).getMBeanInfo().getOperations())
                 .extracting(MBeanOperationInfo::getName)
-                .containsExactly("findEvents", "readEvents", "showOverview", "createMap", "createQueue");
+                .containsExactly("findEvents", "readEvents", "showOverview", "createMap", "createQueue", "raiseTokens");
     }
 
     @Test
@@ -241,6 +246,79 @@ class AdministrationTest {
         assertThat(List.of(info.reason(), event.user(), event.target(), event.result()))
                 .containsOnly(" " + markup);
         assertThat(Lines.text(element)).startsWith("sequence 1").endsWith(markup);
+    }
+
+    @Test
+    void showsLocksAndAuditsRaisingTheirTokens() {
+        view.locks.add(new LockView("report", 1_234, "node-2", "<html>\n", 15_000, 12_500));
+
+        assertThat(cluster.getLocks())
+                .containsExactly("report: held on node-2; token 1234; 12 s of 15 s left; " + Printable.of("<html>\n"));
+        assertThat(cluster.getLockData())
+                .containsExactly(new LockInfo("report", 1_234, "node-2", " <html>\n", 15_000, 12_500));
+        assertThat(cluster.raiseTokens(5_000)).isEqualTo("the next token is 5001");
+        assertThat(cluster.readEvents(1)).extracting(EventInfo::action).containsExactly("lock-floor");
+    }
+
+    @Test
+    void showsOrderingKeyAndHeadersAsText() {
+        ElementView waiting = delayed(-1, "<html>k", Map.of("<html>", "<html>v", " <html>", "a\nb"));
+
+        assertThat(Lines.of(waiting).lines())
+                .contains(
+                        "waits for its key: <html>k",
+                        "header <html>: <html>v",
+                        "header  <html>: " + Printable.of("a\nb"));
+        assertThat(Lines.text(delayed(5_000, "k", Map.of()))).contains("5 s left\n    ordering key: k\n");
+        assertThat(Lines.of(delayed(-1, "", Map.of()))).doesNotContain("key", "header");
+        assertThat(OpenData.of(waiting).orderingKey()).isEqualTo(" <html>k");
+        assertThat(OpenData.of(waiting).headers()).isEqualTo(Map.of(" <html>", " <html>v", "  <html>", "a\nb"));
+    }
+
+    /** The current form of an element. */
+    public interface ElementMXBean {
+        ElementInfo getElement();
+    }
+
+    /** The form of release 1.2. */
+    public interface OldElementMXBean {
+        OldElement getElement();
+    }
+
+    public record OldElement(
+            long sequence,
+            String state,
+            int attempts,
+            long ageMillis,
+            long remainingMillis,
+            String node,
+            String reason,
+            String format,
+            String content,
+            int sizeBytes,
+            boolean truncated,
+            String note) {}
+
+    @Test
+    void proxiesReadTheElementsOfOlderAndNewerNodes() throws JMException {
+        ElementInfo keyed = OpenData.of(delayed(-1, "k", Map.of("trace", "4b")));
+        OldElement old = new OldElement(1, "DELAYED", 0, 0, -1, "", "", "TEXT", "x", 1, false, "");
+        ObjectName newNode = new ObjectName("test:node=new");
+        ObjectName oldNode = new ObjectName("test:node=old");
+        server.registerMBean(new StandardMBean((ElementMXBean) () -> keyed, ElementMXBean.class, true), newNode);
+        server.registerMBean(new StandardMBean((OldElementMXBean) () -> old, OldElementMXBean.class, true), oldNode);
+
+        assertThat(JMX.newMXBeanProxy(server, newNode, ElementMXBean.class).getElement())
+                .isEqualTo(keyed);
+        assertThat(JMX.newMXBeanProxy(server, newNode, OldElementMXBean.class).getElement())
+                .isEqualTo(old);
+        assertThat(JMX.newMXBeanProxy(server, oldNode, ElementMXBean.class).getElement())
+                .isEqualTo(OpenData.of(delayed(-1, "", Map.of())));
+    }
+
+    private static ElementView delayed(long remainingMillis, String key, Map<String, String> headers) {
+        Content content = new Content(Content.Format.TEXT, "x", 1, false, "");
+        return new ElementView(1, ElementState.DELAYED, 0, 0, remainingMillis, "", "", content, key, headers);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
@@ -25,6 +26,7 @@ import io.ngrid.spi.view.Transferred;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -46,6 +48,7 @@ final class FakeView implements NodeView {
     final List<NodeStatus.QueueView> queues = new CopyOnWriteArrayList<>();
     final List<NodeStatus.MapView> maps = new CopyOnWriteArrayList<>();
     final List<NodeReport> reports = new CopyOnWriteArrayList<>();
+    final List<LockView> locks = new ArrayList<>();
     final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
     volatile Runnable onStatus = () -> {};
     volatile Runnable onBackup = () -> {};
@@ -231,5 +234,15 @@ final class FakeView implements NodeView {
                 type.getClassLoader(),
                 new Class<?>[] {type},
                 (proxy, method, args) -> answers.answer(method.getName(), args));
+    }
+
+    @Override
+    public List<LockView> locks() {
+        return locks;
+    }
+
+    @Override
+    public long raiseTokens(long floor) {
+        return floor;
     }
 }

@@ -35,4 +35,9 @@ public record ElementView(
             Content content) {
         this(sequence, state, attempts, ageMillis, remainingMillis, node, reason, content, "", Map.of());
     }
+
+    /** Whether it waits for an earlier element with its ordering key, and therefore cannot be delivered now. */
+    public boolean waitsForKey() {
+        return state == ElementState.DELAYED && remainingMillis < 0 && !orderingKey.isEmpty();
+    }
 }
