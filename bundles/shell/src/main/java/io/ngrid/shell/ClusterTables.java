@@ -2,15 +2,18 @@ package io.ngrid.shell;
 
 import static io.ngrid.shell.Column.WIDE_ONLY;
 import static io.ngrid.shell.Column.name;
+import static io.ngrid.shell.Column.number;
 import static io.ngrid.shell.Column.text;
+import static io.ngrid.shell.Formats.duration;
 import static io.ngrid.shell.Formats.orDash;
 import static io.ngrid.shell.Formats.word;
 
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.LockView;
 import java.util.List;
 
-/** The tables of the cluster's findings and events. */
+/** The tables of the cluster's findings, locks and events. */
 final class ClusterTables {
     private ClusterTables() {}
 
@@ -32,6 +35,26 @@ final class ClusterTables {
                     finding.advice());
         }
         return table.whenEmpty("nothing needs attention");
+    }
+
+    static Table locks(List<LockView> locks) {
+        Table table = new Table(
+                name("Lock", 0),
+                name("Node", 0),
+                number("Token", 0),
+                number("Lease", 2),
+                number("Lease ends in", 1),
+                text("Owner", 0));
+        for (LockView lock : locks) {
+            table.row(
+                    lock.name(),
+                    lock.node(),
+                    lock.token(),
+                    duration(lock.leaseMillis()),
+                    duration(lock.remainingMillis()),
+                    orDash(lock.owner()));
+        }
+        return table.whenEmpty("no locks are held");
     }
 
     static Table events(List<ClusterEvent> events) {

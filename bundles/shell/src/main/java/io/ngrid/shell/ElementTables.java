@@ -13,7 +13,9 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.view.HeldElement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /** The tables of a queue's elements. */
 final class ElementTables {
@@ -56,8 +58,12 @@ final class ElementTables {
         return table.whenEmpty("no elements");
     }
 
+    /** Has the columns for ordering keys and headers only if an element has either. */
     static Table list(List<ElementView> elements) {
-        Table table = new Table(
+        boolean hasOptions = elements.stream()
+                .anyMatch(element ->
+                        !element.orderingKey().isEmpty() || !element.headers().isEmpty());
+        List<Column> columns = new ArrayList<>(List.of(
                 number("Sequence", 0),
                 name("State", 0),
                 number("Attempts", 0),
@@ -66,19 +72,29 @@ final class ElementTables {
                 name("Node", 3),
                 number("Bytes", 4),
                 preview("Reason", 2),
-                preview("Content", 0));
+                preview("Content", 0)));
+        if (hasOptions) {
+            columns.add(preview("Ordering key", 1).notScripted());
+            columns.add(preview("Headers", 5).notScripted());
+        }
+        Table table = new Table(columns.toArray(Column[]::new));
         for (ElementView element : elements) {
             Content content = element.content();
-            table.row(
+            List<Object> row = new ArrayList<>(List.of(
                     element.sequence(),
                     word(element.state()),
                     element.attempts(),
                     duration(element.ageMillis()),
-                    duration(element.remainingMillis()),
+                    remaining(element),
                     orDash(element.node()),
                     content.sizeBytes(),
                     orDash(element.reason()),
-                    content.text() + (content.truncated() ? "..." : ""));
+                    content.text() + (content.truncated() ? "..." : "")));
+            if (hasOptions) {
+                row.add(orDash(element.orderingKey()));
+                row.add(orDash(Formats.join(headers(element))));
+            }
+            table.row(row.toArray());
         }
         return table.whenEmpty("no elements");
     }
@@ -91,11 +107,27 @@ final class ElementTables {
                 .row("State", word(element.state()))
                 .row("Attempts", element.attempts())
                 .row("Age", duration(element.ageMillis()))
-                .row("Remaining", duration(element.remainingMillis()))
+                .row("Remaining", remaining(element))
                 .row("Node", orDash(element.node()))
                 .row("Reason", orDash(element.reason()))
                 .row("Bytes", content.sizeBytes())
                 .row("Format", word(content.format()) + (content.truncated() ? ", truncated" : ""));
+        if (!element.orderingKey().isEmpty()) {
+            table.row("Ordering key", element.orderingKey());
+        }
+        headers(element).forEach(header -> table.row("Header", header));
         return content.note().isEmpty() ? table : table.row("Note", content.note());
+    }
+
+    private static Cell remaining(ElementView element) {
+        String remaining = duration(element.remainingMillis());
+        return new Cell(remaining, element.waitsForKey() ? "waits for its key" : remaining);
+    }
+
+    private static List<String> headers(ElementView element) {
+        return new TreeMap<>(element.headers())
+                .entrySet().stream()
+                        .map(header -> header.getKey() + "=" + header.getValue())
+                        .toList();
     }
 }

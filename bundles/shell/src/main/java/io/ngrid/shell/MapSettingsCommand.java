@@ -7,22 +7,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that takes map settings as options. */
 abstract class MapSettingsCommand extends NodeCommand {
-    @Option(name = "--key-codec", description = "Key codec: string, bytes or kryo")
+    @Option(name = "--key-codec", description = "Key codec: string, bytes, json or kryo")
     @Completion(
             value = StringsCompleter.class,
-            values = {"string", "bytes", "kryo"})
+            values = {"string", "bytes", "json", "kryo"})
     private @Nullable String keyCodec;
 
-    @Option(name = "--key-classes", description = "For key codec kryo: class names, separated by commas")
+    @Option(name = "--key-classes", description = "For key codec json or kryo: class names, separated by commas")
     private @Nullable String keyClasses;
 
-    @Option(name = "--value-codec", description = "Value codec: string, bytes or kryo")
+    @Option(name = "--value-codec", description = "Value codec: string, bytes, json or kryo")
     @Completion(
             value = StringsCompleter.class,
-            values = {"string", "bytes", "kryo"})
+            values = {"string", "bytes", "json", "kryo"})
     private @Nullable String valueCodec;
 
-    @Option(name = "--value-classes", description = "For value codec kryo: class names, separated by commas")
+    @Option(name = "--value-classes", description = "For value codec json or kryo: class names, separated by commas")
     private @Nullable String valueClasses;
 
     @Option(name = "--ttl", description = "Default time to live of entries, such as 1h; none for no expiry")

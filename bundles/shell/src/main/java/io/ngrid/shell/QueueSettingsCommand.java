@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that takes queue settings as options. */
 abstract class QueueSettingsCommand extends NodeCommand {
-    @Option(name = "--codec", description = "Element codec: string, bytes or kryo")
+    @Option(name = "--codec", description = "Element codec: string, bytes, json or kryo")
     @Completion(
             value = StringsCompleter.class,
-            values = {"string", "bytes", "kryo"})
+            values = {"string", "bytes", "json", "kryo"})
     private @Nullable String codec;
 
-    @Option(name = "--classes", description = "For codec kryo: class names, separated by commas")
+    @Option(name = "--classes", description = "For codec json or kryo: class names, separated by commas")
     private @Nullable String classes;
 
     @Option(name = "--capacity", description = "Maximum number of elements; none for no limit")
@@ -49,6 +49,9 @@ abstract class QueueSettingsCommand extends NodeCommand {
             values = {"normal", "strict"})
     private @Nullable String order;
 
+    @Option(name = "--dedup-window", description = "Time for which deduplication keys are remembered, such as 1h")
+    private @Nullable String dedupWindow;
+
     final SettingsOptions options() {
         return new SettingsOptions()
                 .with("codec", codec)
@@ -59,6 +62,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
                 .with("element.ttl", elementTtl)
                 .with("max.deliveries", maxDeliveries)
                 .with("dead.letters", deadLetters)
-                .with("order", order);
+                .with("order", order)
+                .with("dedup.window", dedupWindow);
     }
 }

@@ -106,6 +106,9 @@ final class QueueTables {
         table.row("In", rate(queue.offeredPerSecond()) + " elements/s");
         table.row("Out", rate(queue.takenPerSecond()) + " elements/s");
         table.row("Waiters here", queue.waiters());
+        if (settings.dedupWindow() != null) {
+            table.row("Deduplication window", Formats.ttl(settings.dedupWindow()));
+        }
         if (queue.paused()) {
             table.row("Paused", new Cell("true", "yes: nothing is delivered until ngrid:queue-resume " + queue.name()));
         }

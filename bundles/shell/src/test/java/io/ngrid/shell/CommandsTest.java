@@ -7,6 +7,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Management;
@@ -15,6 +16,7 @@ import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -24,6 +26,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.security.PrivilegedAction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -211,6 +214,60 @@ class CommandsTest {
         assertThat(calls)
                 .containsExactly(
                         " retryElement[orders, 1]", " deliverElement[orders, 2]", " moveElement[orders, 3, other]");
+    }
+
+    @Test
+    void showsOrderingKeyAndHeadersButLeavesPipedColumnsUnchanged() {
+        ElementView waiting = new ElementView(
+                5,
+                ElementState.DELAYED,
+                0,
+                0,
+                -1,
+                "",
+                "",
+                element(5).content(),
+                "k\033[2J",
+                Map.of("trace", "a\nb", "by", "c"));
+        results.put("element", waiting);
+        results.put("elements", new QueueOperations.Page(List.of(waiting), -1));
+        String key = Printable.of(waiting.orderingKey());
+        String trace = Printable.of("trace=a\nb");
+        NodeCommand list = new ElementListCommand();
+
+        assertThat(run(list, "queue", ORDERS, "state", "delayed", "noFormat", true)
+                        .split("\t"))
+                .hasSize(9);
+        assertThat(run(list, "wide", true)).hasLineCount(1).contains(key).endsWith("by=c, " + trace);
+        width = 120;
+        assertThat(run(list, "noFormat", false, "wide", false)).contains("waits for its key", key);
+        width = 80;
+        assertThat(run(list)).contains("waits for its key");
+        assertThat(run(new ElementGetCommand(), "queue", ORDERS, "sequence", 5L))
+                .contains("waits for its key", key, "by=c", trace)
+                .doesNotContain("\033")
+                .endsWith("x");
+    }
+
+    @Test
+    void listsCurrentLocksAndRaisesTheirTokens() {
+        results.put("locks", List.of(new LockView("report", 42, "node-2", "shop [7]", 15_000, 12_500)));
+        assertThat(run(new LockListCommand(), "noFormat", true).split(" *\t"))
+                .containsExactly("report", "node-2", "42", "15.0 s", "12.5 s", "shop [7]");
+        assertThat(caughtUp).isTrue();
+
+        results.put("raiseTokens", "the next token is 501");
+        assertThat(run(new LockFloorCommand(), "floor", 500L)).isEqualTo("the next token is 501");
+        assertThat(calls).endsWith(" raiseTokens[500]");
+    }
+
+    @Test
+    void setsAndShowsTheDeduplicationWindow() {
+        results.put("set", "changed");
+        run(new QueueSetCommand(), "queue", ORDERS, "dedupWindow", "2h");
+        assertThat(calls).containsExactly(" set[orders, {dedup.window=2h}]");
+        settings = settings.withDedupWindow(Duration.ofHours(2));
+        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).containsPattern("Deduplication window +\\| PT2H");
     }
 
     @Test
