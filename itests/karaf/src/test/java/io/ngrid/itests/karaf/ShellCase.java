@@ -148,7 +148,7 @@ public class ShellCase extends KarafTestSupport {
             String first = firstSequence("shell-a");
             assertContains("\nfirst", manager.output("ngrid:element-get shell-a " + first));
             assertJson("ngrid:element-get --json shell-a " + first);
-            assertContains("ready", manager.fail("ngrid:element-retry shell-a " + first));
+            assertContains("not a dead letter", manager.fail("ngrid:element-retry shell-a " + first));
             assertContains("moved to shell-b", manager.output("ngrid:element-move shell-a " + first + " shell-b"));
             assertError("ngrid:element-get shell-a " + first, "has no element with sequence " + first);
 
