@@ -89,7 +89,8 @@ record Ssh(int port, User user) {
                 throw new AssertionError(command + " has not ended within " + TIMEOUT + ": " + out);
             }
             String text = out.toString(StandardCharsets.UTF_8).replaceAll("\\u001b\\[[0-9;]*m", "");
-            return new Result(text.lines().toList(), exec.getExitStatus());
+            Integer exit = exec.getExitStatus(); // an interactive shell may close without one
+            return new Result(text.lines().toList(), exit == null ? -1 : exit);
         }
     }
 
