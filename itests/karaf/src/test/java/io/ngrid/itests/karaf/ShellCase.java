@@ -159,7 +159,7 @@ public class ShellCase extends KarafTestSupport {
             assertEquals(List.of(), manager.succeed("ngrid:element-list --no-format shell-b"));
 
             List<String> events = manager.succeed("ngrid:event-list --no-format --target shell-a");
-            assertEquals(events.toString(), 6, events.size());
+            assertEquals(events.toString(), 7, events.size());
             events.forEach(event -> assertContains(user.name() + "\tshell", event));
         } finally {
             shell().succeed("ngrid:queue-delete --force shell-a; ngrid:queue-delete --force shell-b");
