@@ -1,17 +1,20 @@
 // Follows the system's colour scheme unless the user has chosen the other one.
 
 const KEY = "ngrid.theme";
-const systemDark = matchMedia("(prefers-color-scheme: dark)");
+const DARK = "(prefers-color-scheme: dark)";
 const root = document.documentElement;
 
 /** Fires `change` when the colours may have changed. */
 export const theme = new EventTarget();
 
-export const isDark = () => (root.dataset.theme ? root.dataset.theme === "dark" : systemDark.matches);
+// Not the list with the listener: Chromium drops a pending change event when `matches` is read.
+const systemIsDark = () => matchMedia(DARK).matches;
+
+export const isDark = () => (root.dataset.theme ? root.dataset.theme === "dark" : systemIsDark());
 
 export function toggleTheme() {
   const dark = !isDark();
-  const choice = dark === systemDark.matches ? "" : dark ? "dark" : "light";
+  const choice = dark === systemIsDark() ? "" : dark ? "dark" : "light";
   root.dataset.theme = choice;
   withStorage((storage) => storage.setItem(KEY, choice));
   theme.dispatchEvent(new Event("change"));
@@ -27,4 +30,4 @@ function withStorage(use) {
 }
 
 withStorage((storage) => (root.dataset.theme = storage.getItem(KEY) ?? ""));
-systemDark.addEventListener("change", () => theme.dispatchEvent(new Event("change")));
+matchMedia(DARK).addEventListener("change", () => theme.dispatchEvent(new Event("change")));

@@ -1,14 +1,21 @@
 import uPlot from "../lib/uPlot.esm.js";
 import { h, render } from "../core/dom.js";
-import { compact, count, micros, NONE, rate, time } from "../core/format.js";
+import { compact, count, duration, micros, NONE, rate, time } from "../core/format.js";
 import { theme } from "../core/theme.js";
 
 /** @import {Sample} from "../core/types.js" */
 /** @typedef {{label: string, of: (sample: Sample) => number | null}} Line */
-/** @typedef {{title: string, lines: Line[], format: (value: number) => string, axis: (value: number) => string, floor: number}} Spec */
+/** @typedef {{title: string, lines: Line[], format: (value: number) => string, axis: (value: number) => string, floor: number, steps?: number[]}} Spec */
 
-const HEIGHT = 150;
-const MIN_SPAN_SECONDS = 60;
+const HEIGHT = 136;
+/** Round durations, from a second to 100 days, in milliseconds. */
+const AGE_STEPS = [
+  [1_000, 2, 5, 10, 20, 30],
+  [60_000, 2, 5, 10, 20, 30],
+  [3_600_000, 2, 6, 12],
+  [86_400_000, 2, 5, 10, 30, 100],
+].flatMap(([unit, ...multiples]) => [unit, ...multiples.map((multiple) => unit * multiple)]);
+const MIN_SPAN_SECONDS = 120;
 
 /** @type {Spec[]} */
 const SPECS = [
@@ -40,9 +47,33 @@ const SPECS = [
     axis: (value) => (value ? micros(value) : "0"),
     floor: 1_000,
   },
+  {
+    title: "Age",
+    lines: [{ label: "Oldest element", of: (sample) => sample.oldestMillis }],
+    format: (value) => (value > 0 ? duration(value) : NONE),
+    axis: age,
+    floor: 2_000,
+    steps: AGE_STEPS,
+  },
 ];
 
-/** The charts of backlog, rate and latency, with a common cursor. They keep their own elements between refreshes. */
+/**
+ * A duration that is short enough for an axis.
+ * @param {number} millis
+ */
+function age(millis) {
+  /** @type {[number, string][]} */
+  const units = [
+    [86_400_000, "d"],
+    [3_600_000, "h"],
+    [60_000, "min"],
+    [1_000, "s"],
+  ];
+  const unit = units.find(([length]) => millis > 0 && millis % length === 0);
+  return unit ? `${millis / unit[0]} ${unit[1]}` : "0";
+}
+
+/** The charts of backlog, rate, latency and age, with a common cursor. They keep their own elements between refreshes. */
 export function charts() {
   const all = SPECS.map(chart);
   return {
@@ -50,7 +81,7 @@ export function charts() {
     show(samples) {
       all.forEach((each) => each.update(samples));
       return h(
-        "div.columns.thirds",
+        "div.card.charts",
         { key: "charts" },
         all.map((each) => each.element),
       );
@@ -61,7 +92,7 @@ export function charts() {
 
 /** @param {Spec} spec */
 function chart(spec) {
-  const element = Object.assign(document.createElement("figure"), { className: "card chart" });
+  const element = Object.assign(document.createElement("figure"), { className: "chart" });
   const caption = document.createElement("figcaption");
   const area = Object.assign(document.createElement("div"), { className: "plot", ariaHidden: "true" });
   element.append(caption, area);
@@ -136,7 +167,7 @@ function options(spec, area, onCursor) {
   return {
     width: area.clientWidth,
     height: HEIGHT,
-    padding: [12, 14, 0, 0],
+    padding: [12, 18, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false }, sync: { key: "charts" } },
     hooks: { setCursor: [onCursor] },
@@ -148,15 +179,16 @@ function options(spec, area, onCursor) {
       {
         ...axis,
         size: 26,
-        space: 70,
+        space: 48,
         grid: { show: false },
-        incrs: [15, 30, 60, 120, 300, 600, 3_600, 86_400],
-        values: (_, ticks, __, ___, step) => ticks.map((tick) => time(tick * 1_000).slice(0, step < 60 ? 8 : 5)),
+        incrs: [60, 120, 300, 600, 3_600, 86_400],
+        values: (_, ticks) => ticks.map((tick) => time(tick * 1_000).slice(0, 5)),
       },
       {
         ...axis,
         size: 50,
-        space: 28,
+        space: 26,
+        ...(spec.steps && { incrs: spec.steps }),
         grid: { stroke: colour("--line"), width: 1 },
         values: (_, ticks) => ticks.map(spec.axis),
       },

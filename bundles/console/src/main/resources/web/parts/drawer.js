@@ -48,7 +48,7 @@ export function drawer(parameter) {
       const opening = !dialog;
       dialog ??= create(title);
       const header = h(
-        "header",
+        "div.title",
         null,
         h("h2", null, title),
         button("", close, { kind: "quiet", icon: "close", label: "Close" }),

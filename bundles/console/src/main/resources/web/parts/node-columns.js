@@ -7,6 +7,9 @@ import { badge, faint, meter, sub, toned } from "./widgets.js";
 /** @import {Column} from "./table.js" */
 /** @import {Tone} from "./widgets.js" */
 
+/** The least full scale of a latency bar, so that healthy nodes have short bars. */
+const METER_MIN_MICROS = 100_000;
+
 /** @type {Record<string, Tone>} */
 const STATES = {
   LEADER: "info",
@@ -31,7 +34,7 @@ export function nodeColumns({ findings, nodes, timeMillis }) {
 
   /** @type {(title: string, figure: "writes" | "reads" | "fsyncs" | "acks", hint: string, code?: string) => Column<NodeSummary>} */
   const latency = (title, figure, hint, code = "") => {
-    const highest = Math.max(1, ...nodes.map((node) => node[figure].p99Micros));
+    const highest = Math.max(METER_MIN_MICROS, ...nodes.map((node) => node[figure].p99Micros));
     return {
       title,
       hint,

@@ -8,8 +8,9 @@ import { table } from "../parts/table.js";
 import { badge, button, card, empty, faint } from "../parts/widgets.js";
 import { elementActions } from "./element-actions.js";
 import { elementPanel } from "./element.js";
-import { redrive } from "./queue-actions.js";
+import { purgeDeadLetters, redrive } from "./queue-actions.js";
 
+/** @import {Child} from "../core/dom.js" */
 /** @import {Context, Queue, QueueElement} from "../core/types.js" */
 /** @import {Column} from "../parts/table.js" */
 /** @typedef {{elements: QueueElement[], next: number}} Page */
@@ -95,7 +96,7 @@ export function elementBrowser(context) {
     context.redraw();
   }
 
-  /** @type {(name: string, sequences: number[]) => import("../core/dom.js").Child} */
+  /** @type {(name: string, sequences: number[]) => Child} */
   const checkbox = (name, sequences) =>
     h("input", {
       type: "checkbox",
@@ -130,8 +131,8 @@ export function elementBrowser(context) {
     );
   }
 
-  /** @param {Queue} queue */
-  function toolbar(queue) {
+  /** @type {(queue: Queue, deadLetterQueue: string | undefined) => Child} */
+  function toolbar(queue, deadLetterQueue) {
     const state = shownState().id;
     const chosen = (page.data?.elements ?? [])
       .map(({ sequence }) => sequence)
@@ -143,12 +144,19 @@ export function elementBrowser(context) {
       ];
     }
     return [
-      h("span.muted.small", null, page.pending ? "Listing…" : page.data && `Listed at ${time(page.timeMillis)}`),
+      h(
+        "span.muted.small.wide-only",
+        null,
+        page.pending ? "Listing…" : page.data && `Listed at ${time(page.timeMillis)}`,
+      ),
       button("Reload", context.changed, { kind: "quiet", icon: "reload" }),
       state === "DEAD" &&
         queue.dead > 0 &&
-        context.may("manager") &&
-        button("Retry all", () => redrive(context, queue.dead), { kind: "push" }),
+        context.may("manager") && [
+          button("Retry all", () => redrive(context, queue.dead), { kind: "push" }),
+          deadLetterQueue &&
+            button("Delete all", () => purgeDeadLetters(context, deadLetterQueue, queue.dead), { kind: "danger" }),
+        ],
     ];
   }
 
@@ -185,13 +193,13 @@ export function elementBrowser(context) {
       page.follow(subject, again, () => get("elements", query));
       panel.read(again);
     },
-    /** @param {Queue} queue */
-    render: (queue) =>
+    /** @type {(queue: Queue, deadLetterQueue: string | undefined) => Child} */
+    render: (queue, deadLetterQueue) =>
       card(
         "Elements",
         jumpForm(),
         tabs(queue),
-        h("div.toolbar", null, toolbar(queue)),
+        h("div.toolbar", null, toolbar(queue, deadLetterQueue)),
         fetched(page, context.changed, list),
         paging(),
       ),

@@ -30,8 +30,8 @@ function list(all) {
     ),
     [
       { label: "All", test: () => true },
-      { id: "users", label: "By users", test: (event) => event.channel !== "CLUSTER" },
-      { id: "cluster", label: "By the cluster", test: (event) => event.channel === "CLUSTER" },
+      { id: "users", label: "Users", test: (event) => event.channel !== "CLUSTER" },
+      { id: "cluster", label: "Cluster", test: (event) => event.channel === "CLUSTER" },
       { id: "failed", label: "Failed", test: (event) => !event.succeeded },
     ],
   );

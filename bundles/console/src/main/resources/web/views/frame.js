@@ -51,7 +51,7 @@ export function frame({ session, section, overview, logOut }, key, content) {
             h(
               "span.dot",
               { class: overview.error ? "bad" : "good" },
-              overview.error ? "Disconnected" : `Live from ${cluster.node}`,
+              overview.error ? "Disconnected" : [h("span.wide-only", null, "Connected to "), cluster.node],
             ),
           h("span.wide-only", null, session.user, session.user !== session.role && ` (${session.role})`),
           button("", toggleTheme, {

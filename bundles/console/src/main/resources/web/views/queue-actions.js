@@ -56,11 +56,24 @@ function resume(context) {
 function purge(context, size) {
   ask(context, {
     title: `Purge ${context.name}?`,
-    text: `This deletes all ready, delayed and in-flight elements, currently ${plural(size, "element")}. It cannot be undone.`,
+    text: `This deletes all ready, delayed and in-flight elements, currently ${plural(size, "element")}. Dead letters are kept. It cannot be undone.`,
     fields: [confirmation(context.name)],
     confirm: "Purge",
     danger: true,
     run: () => post("queue/purge", { queue: context.name }).then(() => `Purged ${context.name}.`),
+  });
+}
+
+/** @type {(context: Context, deadLetterQueue: string, dead: number) => void} */
+export function purgeDeadLetters(context, deadLetterQueue, dead) {
+  ask(context, {
+    title: `Delete all dead letters of ${context.name}?`,
+    text: `This purges ${deadLetterQueue}, which currently holds ${plural(dead, "dead letter")}. It cannot be undone.`,
+    fields: [confirmation(context.name)],
+    confirm: "Delete",
+    danger: true,
+    run: () =>
+      post("queue/purge", { queue: deadLetterQueue }).then(() => `Deleted the dead letters of ${context.name}.`),
   });
 }
 

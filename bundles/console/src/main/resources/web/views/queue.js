@@ -70,7 +70,7 @@ export function queueView(context) {
           ),
         findingCard(findings),
         plots.show(history),
-        browser.render(queue),
+        browser.render(queue, settings.data?.settings["dead.letters"]),
         h(
           "div.columns",
           { key: "details" },
