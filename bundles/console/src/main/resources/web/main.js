@@ -100,9 +100,7 @@ function navigate() {
     const view = views[section]({ name, redraw, changed, may: (role) => rank >= ROLES.indexOf(role) });
     current = { key, section, name, view };
     void refresh();
-  }
-  redraw();
-  if (entering) {
+    redraw();
     scrollTo(0, 0);
     root.querySelector("main")?.focus({ preventScroll: true });
   }

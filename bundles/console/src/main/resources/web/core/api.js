@@ -34,9 +34,10 @@ export function asApiError(error) {
  * @param {string} path
  * @param {number} timeoutMillis
  * @param {Query | URLSearchParams} [body]
+ * @param {AbortSignal} [superseded]
  * @returns {Promise<any>}
  */
-async function request(path, timeoutMillis, body) {
+async function request(path, timeoutMillis, body, superseded) {
   const json = body !== undefined && !(body instanceof URLSearchParams);
   let response, result;
   try {
@@ -44,7 +45,7 @@ async function request(path, timeoutMillis, body) {
       method: body ? "POST" : "GET",
       headers: { "X-NGrid-Console": "1", ...(json && { "Content-Type": "application/json" }) },
       body: json ? JSON.stringify(body) : body,
-      signal: AbortSignal.timeout(timeoutMillis),
+      signal: AbortSignal.any([AbortSignal.timeout(timeoutMillis), ...(superseded ? [superseded] : [])]),
     });
     result = await response.json();
   } catch {
@@ -63,8 +64,21 @@ const withQuery = (route, query) =>
 /** @type {(route: string, query?: Query) => Promise<any>} */
 export const monitor = (route, query = {}) => request(withQuery(route, query), MONITORING_TIMEOUT_MILLIS);
 
-/** @type {(route: string, query: Query) => Promise<any>} */
-export const get = (route, query) => request(withQuery(route, query), CLUSTER_TIMEOUT_MILLIS);
+/** @type {Map<string, AbortController>} */
+const reads = new Map();
+
+/**
+ * Reads from the cluster, and cancels the previous read of the route. Reads wait while there is no quorum, and would
+ * otherwise use up the browser's few connections to the node, so that it would seem to be gone.
+ * @param {string} route
+ * @param {Query} query
+ */
+export function get(route, query) {
+  const controller = new AbortController();
+  reads.get(route)?.abort();
+  reads.set(route, controller);
+  return request(withQuery(route, query), CLUSTER_TIMEOUT_MILLIS, undefined, controller.signal);
+}
 
 /** @type {(route: string, body?: Query) => Promise<any>} */
 export const post = (route, body = {}) => request(route, CLUSTER_TIMEOUT_MILLIS, body);

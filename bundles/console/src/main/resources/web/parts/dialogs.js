@@ -153,7 +153,7 @@ export function ask(context, { title, text, fields = [], confirm, danger, run })
         { onsubmit: submit },
         h("h2", null, title),
         text && h("p.muted.wrap", null, text),
-        fields.map(field),
+        fields.length > 0 && h("div.stack", { class: fields.length > 4 && "pairs" }, fields.map(field)),
         error && failure(error),
         footer,
       ),

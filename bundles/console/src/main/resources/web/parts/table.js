@@ -20,7 +20,7 @@ import { button } from "./widgets.js";
  * @typedef {Column<T> & {sort?: {id: string, by: (row: T) => string | number}}} SortableColumn
  */
 
-const PAGE_SIZE = 100;
+const PAGE_SIZE = 50;
 const NAMES = new Intl.Collator("en", { numeric: true });
 
 /**
