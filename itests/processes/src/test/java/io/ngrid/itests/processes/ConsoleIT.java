@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConsoleIT {
     @RegisterExtension
     static final ConsoleCluster CLUSTER = new ConsoleCluster();
+
+    @Nested
+    class Page extends ConsolePageCases {
+        Page() {
+            super(CLUSTER);
+        }
+    }
 
     @Test
     void servesThePageAndItsLibraryWithoutALogin() {

@@ -1,0 +1,118 @@
+package io.ngrid.itests.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
+import org.openqa.selenium.By;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+
+/** Operates the console in a browser as a user does: by the text of buttons, links and labels. */
+record ConsolePage(ChromeDriver browser) {
+    /** The dialog in front, or else the page. */
+    private static final String FRONT = "(/html/body/dialog[@open] | /html/body[not(dialog[@open])])[last()]";
+
+    /** Loads an address without a session. */
+    void open(String url) {
+        browser.get("about:blank");
+        dropSession();
+        browser.get(url);
+    }
+
+    /** WebDriver's own command misses the cookie, whose path is that of the API. */
+    void dropSession() {
+        browser.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+    }
+
+    void logIn(String user, String password) {
+        type("User", user);
+        type("Password", password);
+        click("Log in");
+    }
+
+    /** Changes the fragment of the address, such as {@code /queues}. */
+    void go(String fragment) {
+        script("location.hash = arguments[0]", fragment);
+    }
+
+    /** Clicks the button or link that has this text or label. */
+    void click(String name) {
+        String named = "[@aria-label='%1$s' or (not(@aria-label) and text()[normalize-space()='%1$s'])]";
+        find("//*[self::button or self::a or self::input]" + named.formatted(name))
+                .click();
+    }
+
+    WebElement type(String label, String text) {
+        WebElement field = field(label);
+        field.clear();
+        field.sendKeys(text);
+        return field;
+    }
+
+    void choose(String label, String option) {
+        field(label).findElement(By.xpath("option[.='" + option + "']")).click();
+    }
+
+    private WebElement field(String label) {
+        return find("//*[@id=//label[.='%1$s']/@for or (self::input and @aria-label='%1$s')]".formatted(label));
+    }
+
+    private WebElement find(String path) {
+        return eventually(path).until(() -> browser.findElement(By.xpath(FRONT + path)), WebElement::isDisplayed);
+    }
+
+    /** The texts of the elements that match a selector, read in one step so that no refresh comes in between. */
+    List<String> texts(String selector) {
+        Object texts =
+                script("return [...document.querySelectorAll(arguments[0])].map(e => e.innerText.trim())", selector);
+        assertThat(texts).isInstanceOf(List.class);
+        return texts instanceof List<?> list
+                ? list.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+
+    /** Waits until the matching elements together contain all parts. */
+    void shows(String selector, String... parts) {
+        eventually(selector)
+                .untilAsserted(
+                        () -> assertThat(String.join("\n", texts(selector))).contains(parts));
+    }
+
+    /** Waits until the matching elements have exactly these texts. */
+    void lists(String selector, String... expected) {
+        eventually(selector).untilAsserted(() -> assertThat(texts(selector)).containsExactly(expected));
+    }
+
+    @Nullable
+    Object script(String source, Object... arguments) {
+        return browser.executeScript(source, arguments);
+    }
+
+    /** Script errors and policy violations since the last call. Failed API calls are the console's to report. */
+    List<String> errors() {
+        return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
+                .map(LogEntry::getMessage)
+                .filter(message -> !message.matches("\\S+/ngrid/api/\\S+ - Failed to load resource.*"))
+                .toList();
+    }
+
+    static ConditionFactory eventually(String what) {
+        return await(what)
+                .atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .ignoreExceptionsMatching(
+                        e -> e instanceof NoSuchElementException || e instanceof StaleElementReferenceException);
+    }
+}
