@@ -85,7 +85,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, List<Finding> found
                     "shortage",
                     "reports a " + note,
                     "Raise the limit or release the resource. It resumes by itself.");
-        } else if (isSlow(NodeSummary::fsyncs)) {
+        } else if (isSlow(node, all, NodeSummary::fsyncs)) {
             add(
                     Severity.WARNING,
                     "disk-slow",
@@ -94,7 +94,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, List<Finding> found
                     slowAdvice);
         } else if (node.disk() == DiskHealth.SLOW || node.disk() == DiskHealth.FULL_OR_SLOW) {
             add(Severity.WARNING, "disk-slow", "has a " + node.disk() + " disk.", slowAdvice);
-        } else if (isSlow(NodeSummary::acks)) {
+        } else if (isSlow(node, all, NodeSummary::acks)) {
             add(
                     Severity.WARNING,
                     "node-slow",
@@ -115,7 +115,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, List<Finding> found
     }
 
     /** The leader delays entries to followers that the quorum does not need, so a small difference between nodes is normal. */
-    private boolean isSlow(Function<NodeSummary, Latency> figure) {
+    static boolean isSlow(NodeSummary node, List<NodeSummary> all, Function<NodeSummary, Latency> figure) {
         long own = figure.apply(node).p90Micros();
         return own >= SLOW_MICROS
                 || (own >= OUTLIER_MICROS

@@ -85,7 +85,36 @@ final class Summaries {
                                 lag),
                         own,
                         acks));
-        return List.copyOf(nodes.values());
+        List<NodeSummary> all = List.copyOf(nodes.values());
+        return all.stream()
+                .map(node -> node.disk() == DiskHealth.FINE && NodeFindings.isSlow(node, all, NodeSummary::fsyncs)
+                        ? withSlowDisk(node)
+                        : node)
+                .toList();
+    }
+
+    /** A node reports its disk as slow only when that endangers its leadership, which is much later than an operator needs to know. */
+    private static NodeSummary withSlowDisk(NodeSummary node) {
+        return new NodeSummary(
+                node.node(),
+                node.local(),
+                node.address(),
+                node.state(),
+                node.reason(),
+                node.leader(),
+                node.role(),
+                node.version(),
+                node.lagEntries(),
+                DiskHealth.SLOW,
+                node.reportAgeMillis(),
+                node.writes(),
+                node.reads(),
+                node.fsyncs(),
+                node.acks(),
+                node.diskFreeBytes(),
+                node.diskTotalBytes(),
+                node.certificateExpiryMillis(),
+                node.consumers());
     }
 
     /** The part of a summary that is known without a report. */
