@@ -148,7 +148,7 @@ public class ShellCase extends KarafTestSupport {
             String first = firstSequence("shell-a");
             assertContains("\nfirst", manager.output("ngrid:element-get shell-a " + first));
             assertJson("ngrid:element-get --json shell-a " + first);
-            assertContains("ready", manager.fail("ngrid:element-retry shell-a " + first));
+            assertContains("not a dead letter", manager.fail("ngrid:element-retry shell-a " + first));
             assertContains("moved to shell-b", manager.output("ngrid:element-move shell-a " + first + " shell-b"));
             assertError("ngrid:element-get shell-a " + first, "has no element with sequence " + first);
 
@@ -159,7 +159,7 @@ public class ShellCase extends KarafTestSupport {
             assertEquals(List.of(), manager.succeed("ngrid:element-list --no-format shell-b"));
 
             List<String> events = manager.succeed("ngrid:event-list --no-format --target shell-a");
-            assertEquals(events.toString(), 6, events.size());
+            assertEquals(events.toString(), 7, events.size());
             events.forEach(event -> assertContains(user.name() + "\tshell", event));
         } finally {
             shell().succeed("ngrid:queue-delete --force shell-a; ngrid:queue-delete --force shell-b");
