@@ -53,7 +53,7 @@ final class ClusterLoader implements ContentSink {
     private final LinkedHashMap<String, Long> loaded = new LinkedHashMap<>();
     private final List<SavedElement> elements = new ArrayList<>();
     private final List<SavedKey> dedupKeys = new ArrayList<>();
-    private long lastToken;
+
     private final List<SavedEntry> entries = new ArrayList<>();
     private final List<SavedProducer> producers = new ArrayList<>();
     private final Set<ByteBuffer> keys = new HashSet<>();
@@ -136,11 +136,8 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void element(SavedElement element) {
-        if (before.level() < FeatureLevel.OFFER_OPTIONS
-                && !Envelope.of(element.body()).equals(Envelope.NONE)) {
-            throw new IllegalArgumentException(
-                    section + " has elements with ordering keys or headers, which need feature level "
-                            + FeatureLevel.OFFER_OPTIONS + ": upgrade all nodes and run ngrid:upgrade");
+        if (Envelope.of(element.body()).payloadOffset() > 0) {
+            requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": ordering keys and headers");
         }
         reserve(element.body().length);
         if (onlyDeadLetters && element.deadLetter() == null) {
@@ -172,6 +169,7 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void key(SavedKey key) {
+        requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": deduplication keys");
         dedupKeys.add(key);
         if (dedupKeys.size() == RestoreAction.MAX_ITEMS) {
             flush();
@@ -180,7 +178,15 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void lastToken(long token) {
-        lastToken = Math.max(lastToken, token);
+        requireLevel(FeatureLevel.LOCKS, "the fencing tokens of locks");
+        execute(new LockAction.RaiseTokens(token));
+    }
+
+    private void requireLevel(int level, String subject) {
+        if (before.level() < level) {
+            throw new IllegalArgumentException(subject + " need feature level " + level + ", and the cluster is at "
+                    + before.level() + ": see ngrid:upgrade");
+        }
     }
 
     @Override
@@ -211,9 +217,7 @@ final class ClusterLoader implements ContentSink {
     @Override
     public void end() {
         begin("producers", producers.size());
-        if (lastToken > 0) {
-            execute(new LockAction.RaiseTokens(lastToken));
-        }
+
         for (int first = 0; first < producers.size(); first += RestoreAction.MAX_ITEMS) {
             List<SavedProducer> batch =
                     producers.subList(first, Math.min(producers.size(), first + RestoreAction.MAX_ITEMS));
@@ -290,9 +294,8 @@ final class ClusterLoader implements ContentSink {
                             : put);
             count(section, entries.size());
         }
-        if (!dedupKeys
-                .isEmpty()) { // after their elements, so that an interrupted restore suppresses no element that it
-            // lacks
+        // Keys follow their elements, so that an interrupted restore suppresses no element that it lacks.
+        if (!dedupKeys.isEmpty()) {
             execute(new RestoreAction.AddKeys(name, List.copyOf(dedupKeys)));
         }
         dedupKeys.clear();

@@ -268,6 +268,10 @@ public final class SavedGrid implements AutoCloseable {
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
         List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();
         to.begin(queues.size(), maps.size(), producers.size());
+        // The token comes first, so that neither a truncated export nor an incomplete load has data without it.
+        if (state.locks().lastToken() > 0 && selection.equals(Selection.ALL)) {
+            to.lastToken(state.locks().lastToken());
+        }
         for (QueueState queue : queues) {
             try {
                 streamTo(queue, selection.nameFor(queue.settings().name()), to);
@@ -289,9 +293,7 @@ public final class SavedGrid implements AutoCloseable {
             SavedItems.forEachEntry(state, map, to::entry);
         }
         producers.forEach(to::producer);
-        if (state.locks().lastToken() > 0 && selection.equals(Selection.ALL)) {
-            to.lastToken(state.locks().lastToken());
-        }
+
         to.end();
     }
 
@@ -318,16 +320,16 @@ public final class SavedGrid implements AutoCloseable {
                     queue.totalSize(),
                     state.counts(queue).dead(),
                     renamed ? null : queue.deadLetters(),
-                    queue.deliveries().paused()));
+                    queue.deliveries().paused(),
+                    queue.deliveries().dedup().size()));
             bodies(queue.created(), withState);
-            SavedItems.forEachKey(
-                    state, queue,
-                    to::key); // not reached after a corruption, so that lost elements can be offered again
+            // Not reached after a corruption, so that lost elements can be offered again.
+            SavedItems.forEachKey(state, queue, to::key);
         } else if (origin != null && !renamed) {
-            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.totalSize(), name, false));
+            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.totalSize(), name, false, 0));
             bodies(queue, withState);
         } else {
-            to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null, false));
+            to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null, false, 0));
             bodies(queue, (sequence, body) -> to.element(SavedElement.plain(body)));
         }
     }

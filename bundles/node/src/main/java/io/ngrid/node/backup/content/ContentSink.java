@@ -21,6 +21,7 @@ public interface ContentSink {
      * @param elements number of elements, or {@link #UNKNOWN}
      * @param deadLetters number of dead letters, or {@link #UNKNOWN}
      * @param deadLetterQueue name of its dead-letter queue at the source, if known
+     * @param dedupKeys number of deduplication keys, or {@link #UNKNOWN}
      */
     record Queue(
             QueueSettings settings,
@@ -28,7 +29,8 @@ public interface ContentSink {
             long elements,
             long deadLetters,
             @Nullable String deadLetterQueue,
-            boolean paused) {}
+            boolean paused,
+            long dedupKeys) {}
 
     /**
      * A map. Its entries follow.

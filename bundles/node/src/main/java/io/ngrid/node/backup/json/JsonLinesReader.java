@@ -14,6 +14,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
@@ -34,7 +35,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the format that {@link JsonLinesWriter} writes. Errors name the file and the line. */
@@ -61,6 +61,7 @@ public final class JsonLinesReader {
     private final Count producers = new Count("producers");
     private final Count items = new Count("lines");
     private final Count deadLetters = new Count("dead letters");
+    private final Count dedupKeys = new Count("deduplication keys");
 
     private JsonLinesReader(ContentSink sink) {
         this.sink = sink;
@@ -155,11 +156,9 @@ public final class JsonLinesReader {
         } else if (line.contains("codec")) {
             queue(line);
         } else if (line.contains("dedupDigest")) {
-            requireSection("queue " + line.text("queue"));
-            sink.key(new SavedKey(
-                    UUID.fromString(line.text("dedupDigest")), line.nanos("age", RestoreAction.MAX_NANOS)));
+            key(line);
         } else if (line.contains("lastToken")) {
-            sink.lastToken(line.number("lastToken"));
+            sink.lastToken(line.atMost("lastToken", LockAction.MAX_TOKEN_FLOOR));
         } else if (line.contains("queue")) {
             element(line);
         } else if (line.contains("producer")) {
@@ -206,13 +205,15 @@ public final class JsonLinesReader {
         section = "queue " + settings.name();
         items.expect(section, line.number("elements", ContentSink.UNKNOWN));
         deadLetters.expect(section, line.number("deadLetters", ContentSink.UNKNOWN));
+        dedupKeys.expect(section, line.number("dedupKeys", ContentSink.UNKNOWN));
         sink.queue(new ContentSink.Queue(
                 settings,
                 line.integer("level", 0),
                 items.expected,
                 deadLetters.expected,
                 null,
-                line.has("paused") && line.bool("paused")));
+                line.has("paused") && line.bool("paused"),
+                dedupKeys.expected));
     }
 
     private void element(JsonMembers line) {
@@ -234,6 +235,12 @@ public final class JsonLinesReader {
                 letter == null ? line.ttl(RestoreAction.MAX_NANOS) : RestoreAction.DEFAULT_TTL,
                 line.has("node") ? new NodeId(line.text("node")).value() : null,
                 letter));
+    }
+
+    private void key(JsonMembers line) {
+        requireSection("queue " + line.text("queue"));
+        dedupKeys.add();
+        sink.key(new SavedKey(line.uuid("dedupDigest"), line.nanos("age", RestoreAction.MAX_NANOS)));
     }
 
     private byte[] body(JsonMembers line) {
@@ -299,6 +306,7 @@ public final class JsonLinesReader {
     private void endSection() {
         items.end();
         deadLetters.end();
+        dedupKeys.end();
         section = null;
     }
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The members {@code elementBase64}, {@code keyBase64} and {@code valueBase64} hold the stored bytes. Next to one of
  * them, the member without the suffix is for display only. On its own, that member holds the text of codec
- * {@code string}.
+ * {@code string} or {@code json}.
  */
 public final class JsonLinesWriter implements ContentSink {
     /** The version in the header. Version 1 had no header. */
@@ -95,7 +95,8 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("paused", queue.paused() ? true : null)
                 .put("level", queue.level())
                 .put("elements", queue.elements())
-                .put("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null));
+                .put("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null)
+                .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null));
     }
 
     @Override

@@ -12,13 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Typed access to the members of one imported line. It records the names that were requested, to detect misspelt ones. */
 final class JsonMembers {
+    private static final Pattern UUID_FORMAT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
     private final Map<String, @Nullable Object> members;
     private final Set<String> known = new LinkedHashSet<>();
 
@@ -63,11 +67,23 @@ final class JsonMembers {
     }
 
     int integer(String name, int defaultValue) {
-        long number = number(name, defaultValue);
-        if (number > Integer.MAX_VALUE) {
-            throw invalid(name, "at most " + Integer.MAX_VALUE);
+        return has(name) ? (int) atMost(name, Integer.MAX_VALUE) : defaultValue;
+    }
+
+    long atMost(String name, long max) {
+        long number = number(name);
+        if (number > max) {
+            throw invalid(name, "at most " + max);
         }
-        return (int) number;
+        return number;
+    }
+
+    UUID uuid(String name) {
+        // UUID.fromString also accepts groups of the wrong length.
+        if (!UUID_FORMAT.matcher(text(name)).matches()) {
+            throw invalid(name, "32 hexadecimal digits in the form of a UUID");
+        }
+        return UUID.fromString(text(name));
     }
 
     boolean bool(String name) {
