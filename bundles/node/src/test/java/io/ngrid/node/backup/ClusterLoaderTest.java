@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OfferResult;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridBackups;
@@ -36,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,6 +56,8 @@ class ClusterLoaderTest {
     private static final String QUEUE = "{'queue':'q','codec':'string'}\n";
     private static final String ELEMENT = "{'queue':'q','element':'a'}\n";
     private static final String DEAD = "{'queue':'q.dlq','element':'d','deadLetterOf':'q','reason':'why'}\n";
+    private static final String KEY =
+            "{'queue':'q','dedupDigest':'00000000-0000-0001-0000-000000000002','age':'PT1S'}\n";
     private static final String MAP = "{'map':'m','keyCodec':'string','valueCodec':'string'}\n";
     private static final String ENTRY = "{'map':'m','key':'k','value':'v'}\n";
     private static final String PRODUCER = "{'producer':'p','sequence':7,'offeredTo':'q','added':true}\n";
@@ -120,6 +126,81 @@ class ClusterLoaderTest {
         assertThat(queue("q").poll()).isNull();
         queue("q").admin().resume();
         assertThat(queue("q").poll()).isEqualTo("a");
+    }
+
+    @Test
+    void keysHeadersAndTokensAreRejectedBelowTheirFeatureLevel() {
+        Map.of(
+                        QUEUE.replace("}", ",'dedupWindow':'PT1M'}"),
+                        "requires feature level 8",
+                        QUEUE + ELEMENT.replace("}", ",'orderingKey':'k'}"),
+                        "queue q: ordering keys and headers need feature level 8",
+                        QUEUE + ELEMENT.replace("}", ",'headers':{'h':'v'}}"),
+                        "queue q: ordering keys and headers need feature level 8",
+                        QUEUE + KEY,
+                        "queue q: deduplication keys need feature level 8",
+                        "{'lastToken':7}\n",
+                        "the fencing tokens of locks need feature level 8")
+                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(FeatureLevel.OFFER_OPTIONS - 1, lines))
+                        .hasMessageContaining(message));
+    }
+
+    @Test
+    void invalidKeysHeadersAndTokensAreRejected() {
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'orderingKey':''}"), "line 2: an ordering key of 0 characters");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'headers':{'h':1}}"), "an object of strings");
+        assertRejected(KEY, "must precede its content");
+        assertRejected(
+                QUEUE + "{'queue':'q','dedupDigest':'1-2-3-4-5'}\n", "line 2: dedupDigest = 1-2-3-4-5 is not allowed");
+        assertRejected(QUEUE.replace("}", ",'dedupKeys':2}") + KEY, "1 of 2 deduplication keys: the file is cut short");
+        assertRejected("{'lastToken':" + Long.MAX_VALUE + "}\n", "is not allowed: at most 4611686018427387904");
+    }
+
+    @Test
+    void importedKeyRejectsItsDuplicate() throws IOException {
+        queue("q").offer("a", OfferOptions.NONE.withDeduplicationKey("order-4711"));
+        String lines = exported();
+        assertThat(lines)
+                .contains(
+                        "'elements':1,'dedupKeys':1}",
+                        "{'queue':'q','dedupDigest':'e5c83c1c-4f71-4666-7b23-0318fea6418d','age':'PT");
+        stop();
+        start();
+        load(lines, false);
+        assertThat(queue("q").offer("a", OfferOptions.NONE.withDeduplicationKey("order-4711")))
+                .isEqualTo(new OfferResult(OfferResult.Status.DUPLICATE, 0));
+    }
+
+    @Test
+    void loadRaisesTokensButNeitherLowersThemNorDropsTheTargetsHolders() throws IOException {
+        load("{'lastToken':500}\n" + QUEUE, false);
+        try (HeldLock lock = node.lock("l", Duration.ofHours(1)).tryAcquire().orElseThrow()) {
+            assertThat(lock.token()).isEqualTo(501);
+            load("{'lastToken':7}\n", false);
+            assertThat(node.atomically(lock.holding(), queue("q").offering("a")).isDone())
+                    .isTrue();
+        }
+        assertThat(exported().lines().skip(1)).startsWith("{'lastToken':501}");
+    }
+
+    @Test
+    void jsonIsExportedAndImportedAsExactText() throws IOException {
+        String element =
+                "{'queue':'j','element':'{ \\'b\\': 1.50, \\'a\\': \\'Grüße\\' }','orderingKey':'k','headers':{'h':'v'}}";
+        String entry = "{'map':'m','key':'k','value':'[1, 2]'}";
+        load(
+                "{'queue':'j','codec':'json'}\n" + element + "\n{'queue':'j','elementBase64':'/w=='}\n"
+                        + "{'map':'m','keyCodec':'string','valueCodec':'json'}\n" + entry + "\n",
+                false);
+        assertThat(exported().lines()).contains(element, "{'queue':'j','elementBase64':'/w=='}", entry);
+    }
+
+    private String exported() throws IOException {
+        Path backup = Files.createTempDirectory(directory, "export").resolve("backup");
+        ((NodeView) node).backup(backup, line -> {});
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        NGridBackups.export(backup, Selection.ALL, null, out, line -> {});
+        return out.toString(StandardCharsets.UTF_8).replace('"', '\'');
     }
 
     private DistributedQueue<String> queue(String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridNodes;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the command-line tools as separate processes with only the jars that the scripts provide, which exclude logging.
@@ -96,7 +99,7 @@ class CommandsTest {
     @Test
     void aDirectoryIsExportedAndRestored() throws Exception {
         Result exported = run(ExportCommand.class, "--queue", "q", data);
-        assertThat(exported.exit()).isZero();
+        assertThat(exported.exit()).as(exported.output()).isZero();
         assertThat(exported.output())
                 .contains("{\"queue\":\"q\",\"element\":\"a\"}\n{\"queue\":\"q\",\"element\":\"b\"}\n");
         assertThat(exported.last()).isEqualTo("export: OK");
@@ -111,6 +114,45 @@ class CommandsTest {
         Result again = run(RestoreCommand.class, "--node", "node-1", data, restored);
         assertThat(again.exit()).isEqualTo(1);
         assertThat(again.last()).startsWith("restore: FAILED " + restored + " is not empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3", "2, 3", "999999999999999999, 1000000000000000000"})
+    void tokenFloorRaisesButNeverLowersTokens(String floor, long next) {
+        try (NGridNode node = start(data)) {
+            node.lock("l").tryAcquire().orElseThrow().close();
+            node.lock("l").tryAcquire().orElseThrow().close();
+        }
+        assertThat(lastLineOfRestore(floor)).startsWith("restore: OK");
+        try (NGridNode node = start(home.resolve("new"));
+                HeldLock lock = node.lock("l").tryAcquire().orElseThrow()) {
+            assertThat(lock.token()).isEqualTo(next);
+        }
+    }
+
+    @Test
+    void invalidTokenFloorCreatesNothing() {
+        for (String floor : List.of("-1", "1e3", "1000000000000000000")) {
+            assertThat(lastLineOfRestore(floor))
+                    .startsWith("restore: FAILED --token-floor " + floor + " is not allowed");
+        }
+        assertThat(home.resolve("new")).doesNotExist();
+    }
+
+    private String lastLineOfRestore(String floor) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        String[] arguments = {
+            "--node",
+            "node-1",
+            "--token-floor",
+            floor,
+            data.toString(),
+            home.resolve("new").toString()
+        };
+        boolean done = RestoreCommand.run(arguments, new PrintStream(out, true, StandardCharsets.UTF_8));
+        String last = new Result(0, out.toString(StandardCharsets.UTF_8)).last();
+        assertThat(last.startsWith("restore: OK")).isEqualTo(done);
+        return last;
     }
 
     private static String lastLineOfExport(OutputStream out, Object... arguments) {

@@ -56,7 +56,9 @@ public final class Samples {
     }
 
     public Action action() {
-        return switch (random.nextInt(23)) {
+        return switch (random.nextInt(29)) {
+            case 23, 24, 25 -> withOptions();
+            case 26, 27, 28 -> lock();
             case 20, 21, 22 -> element();
             case 14, 15, 16, 17, 18 -> delivery();
             case 19 -> new CompositeAction.Idempotent(text(), number(), random.nextBoolean() ? offer() : atomically());
@@ -101,6 +103,51 @@ public final class Samples {
         };
     }
 
+    private Action withOptions() {
+        return switch (random.nextInt(4)) {
+            case 0 -> offerWith();
+            case 1 -> putWithExpiry();
+            case 2 -> new ElementAction.Cancel(text(), number());
+            default ->
+                new RestoreAction.AddKeys(
+                        text(),
+                        List.of(
+                                new SavedKey(uuid(), 0),
+                                new SavedKey(uuid(), random.nextLong(RestoreAction.MAX_NANOS))));
+        };
+    }
+
+    private Action offerWith() {
+        return new QueueAction.OfferWith(text(), bytes(), random.nextBoolean() ? uuid() : null, number());
+    }
+
+    private Action putWithExpiry() {
+        return new MapAction.PutWithExpiry(
+                new MapAction.Put(text(), bytes(), bytes(), pick(MapAction.Condition.values()), number()),
+                number(),
+                random.nextBoolean());
+    }
+
+    private Action lock() {
+        return switch (random.nextInt(5)) {
+            case 0 -> new LockAction.Acquire(text(), uuid(), text(), number());
+            case 1 -> new LockAction.Renew(text(), number(), number());
+            case 2 -> new LockAction.Release(text(), number());
+            case 3 -> new LockAction.Check(text(), number());
+            default -> new LockAction.RaiseTokens(number());
+        };
+    }
+
+    private Action step() {
+        return switch (random.nextInt(5)) {
+            case 0 -> offer();
+            case 1 -> offerWith();
+            case 2 -> putWithExpiry();
+            case 3 -> new LockAction.Check(text(), number());
+            default -> new DeliveryAction.Ack(deliveryId());
+        };
+    }
+
     private Answer.Item item() {
         return new Answer.Item(
                 number(),
@@ -118,8 +165,7 @@ public final class Samples {
 
     private Action atomically() {
         return new CompositeAction.Atomically(
-                list(() -> new CompositeAction.Condition(text(), bytes(), number())),
-                list(() -> random.nextBoolean() ? offer() : new DeliveryAction.Ack(deliveryId())));
+                list(() -> new CompositeAction.Condition(text(), bytes(), number())), list(this::step));
     }
 
     private DeliveryRef deliveryId() {
@@ -127,7 +173,9 @@ public final class Samples {
     }
 
     public Result result() {
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(12)) {
+            case 10 -> new Result.Offered(pick(Result.Verdict.values()), number());
+            case 11 -> new Result.Locked(number(), number());
             case 9 -> new Result.Redriven(random.nextInt(1_000), number(), number());
             case 6 -> {
                 List<Long> sequences = list(this::number);
@@ -214,7 +262,8 @@ public final class Samples {
                 random.nextBoolean() ? null : Duration.ofSeconds(1 + random.nextInt(9)),
                 random.nextBoolean() ? null : 1 + number() >>> 1 | 1,
                 random.nextBoolean() ? null : random.nextBoolean(),
-                random.nextBoolean() ? null : name());
+                random.nextBoolean() ? null : name(),
+                random.nextBoolean() ? null : Duration.ofSeconds(1 + random.nextInt(9)));
     }
 
     public MapSettings mapSettings() {

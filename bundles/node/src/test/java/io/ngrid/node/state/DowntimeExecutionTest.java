@@ -6,8 +6,6 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +26,7 @@ class DowntimeExecutionTest {
     }
 
     private void bridge() {
-        grid.advance(GAP);
-        grid.apply(EntryKind.NO_OP, new EpochStart(1, GAP).encode());
+        grid.bridge(GAP);
     }
 
     private long readyAfter(int seconds) {

@@ -11,20 +11,29 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.lock.LockState;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.DedupKeys;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.OrderingKeys;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A state with every setting and element state, and the table of values that must survive. Times are in whole hours. */
@@ -33,10 +42,15 @@ final class PreservedState {
      * A value in the state.
      *
      * @param covers the record component or enum constant that it checks
-     * @param offline the value after a restart, a snapshot or an offline restore
+     * @param restarted the value after a restart or a snapshot
+     * @param offline the value after an offline restore
      * @param online the value after an online restore or an import
      */
-    record Row(String covers, Function<GridState, Object> probe, Object offline, Object online) {}
+    record Row(String covers, Function<GridState, Object> probe, Object restarted, Object offline, Object online) {
+        Row(String covers, Function<GridState, Object> probe, Object offline, Object online) {
+            this(covers, probe, offline, offline, online);
+        }
+    }
 
     /** Each component or constant of these types needs a row, or an entry in {@link #NOT_TRANSFERRED}. */
     static final List<Class<?>> TYPES = List.of(
@@ -51,7 +65,13 @@ final class PreservedState {
             MapState.class,
             MapSettings.class,
             StoredValue.class,
-            Producers.Producer.class);
+            Producers.Producer.class,
+            DeliveryState.Held.class,
+            DedupKeys.class,
+            DedupKeys.Entry.class,
+            OrderingKeys.class,
+            Locks.class,
+            LockState.class);
 
     /** These describe one cluster's log and members, or are derived from values that have a row. */
     static final List<String> NOT_TRANSFERRED = List.of(
@@ -69,12 +89,26 @@ final class PreservedState {
             "DeliveryState.expiredBelow",
             "MapState.created",
             "MapState.history",
-            "Producer.index");
+            "Producer.index",
+            "OrderingKeys.released");
 
     /** The elements of queue {@code q}, in order. */
     static final List<String> ELEMENTS =
             List.of("redriven", "dead", "retrying", "in flight", "retried", "delayed", "old", "young");
 
+    /** The bodies of queue {@code keyed}, in order: a dead letter and three elements of key a, two of key b, and one with only a header. */
+    static final List<byte[]> KEYED_BODIES = List.of(
+            Envelope.wrap(TestGrid.bytes("dead"), "a", Map.of("trace", "1", "\"quoted\"", "Grüße\n")),
+            Envelope.wrap(TestGrid.bytes("ready"), "a", Map.of("trace", "2")),
+            Envelope.wrap(TestGrid.bytes("blocked"), "a", Map.of()),
+            Envelope.wrap(TestGrid.bytes("blocked and delayed"), "a", Map.of()),
+            Envelope.wrap(TestGrid.bytes("delayed"), "b", Map.of()),
+            Envelope.wrap(TestGrid.bytes("behind a delay"), "b", Map.of()),
+            Envelope.wrap(TestGrid.bytes("unordered"), null, Map.of("trace", "")));
+
+    private static final UUID OLD_KEY = new UUID(1, -1);
+    private static final UUID YOUNG_KEY = new UUID(-2, 2);
+    private static final UUID HOLDER = new UUID(3, 3);
     private static final long HOUR = 3_600_000_000_000L;
     private static final QueueSettings QUEUE = new QueueSettings(
             "q",
@@ -87,11 +121,13 @@ final class PreservedState {
             "m", "kryo", List.of("com.acme.Key"), "own", List.of("com.acme.Value"), Duration.ofHours(50));
 
     static final List<Row> ROWS = List.of(
-            same("GridState.queues", s -> s.queues().keySet().mkString(" "), "failed q"),
+            same("GridState.queues", s -> s.queues().keySet().mkString(" "), "failed keyed keyed.dlq q"),
             same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
-            new Row("GridState.expiry", s -> s.expiry().held(), 4, 3),
+            new Row("GridState.expiry", s -> s.expiry().held(), 6, 5),
+            same("GridState.expiry", s -> s.expiry().ordered(), 5),
+            same("GridState.expiry", s -> s.expiry().dedupKeys(), 2),
             new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),
             same("QueueState.settings", s -> queue(s).settings(), QUEUE),
             same("QueueSettings.name", s -> queue(s).settings().name(), "q"),
@@ -173,7 +209,50 @@ final class PreservedState {
             same(
                     "Producer.result",
                     s -> s.producers().require("step").result(),
-                    new Result.Step(Result.Verdict.FULL, 1)));
+                    new Result.Step(Result.Verdict.FULL, 1)),
+            same(
+                    "DeliverySettings.dedupWindow",
+                    s -> keyed(s).settings().deliveries().dedupWindow(),
+                    "PT20H"),
+            same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
+            same("DedupKeys.byKey", s -> keys(s).size(), 2),
+            same(
+                    "DedupKeys.byAge",
+                    s -> keys(s).byAge().map(DedupKeys.Entry::key).toJavaList(),
+                    List.of(OLD_KEY, YOUNG_KEY)),
+            new Row("DedupKeys.shift", s -> hours(keys(s).shift()), 3, 0),
+            same("Entry.key", s -> keys(s).get(YOUNG_KEY).key(), YOUNG_KEY),
+            same("Entry.time", s -> left(s, keys(s).logTime(keys(s).get(OLD_KEY))), -10),
+            same("Entry.time", s -> left(s, keys(s).logTime(keys(s).get(YOUNG_KEY))), -4),
+            new Row("Entry.sequence", s -> keys(s).get(YOUNG_KEY).sequence(), 7, 0),
+            same("DeliveryState.ordering", s -> keyed(s).readyFrom(0, 10), "[2, 7]"),
+            same("OrderingKeys.size", s -> keyed(s).deliveries().ordering().size(), 5),
+            same("OrderingKeys.keys", s -> ordering(s, "a").blocked().size(), 2),
+            same("OrderingKeys.keys", s -> ordering(s, "b").active(), true),
+            same("Held.blocked", s -> keyed(s).deliveries().held().blocked(), 3),
+            same("Held.delayed", s -> keyed(s).deliveries().held().delayed(), 1),
+            same("Held.returned", s -> queue(s).deliveries().held().returned(), 1),
+            new Row("Held.inFlight", s -> queue(s).deliveries().held().inFlight(), 1, 0),
+            same("Status.BLOCKED", s -> keyed(s, 3).status(), Status.BLOCKED),
+            same("Status.BLOCKED", s -> keyed(s, 4).status(), Status.BLOCKED),
+            same("Status.BLOCKED", s -> keyed(s, 6).status(), Status.BLOCKED),
+            same("DeliveryRecord.deadline", s -> keyed(s, 3).deadline(), DeliveryRecord.NO_DEADLINE),
+            same("DeliveryRecord.deadline", s -> left(s, keyed(s, 4).deadline()), 17),
+            same("DeliveryRecord.deadline", s -> left(s, keyed(s, 5).deadline()), 17),
+            same("DeliveryRecord.orderingKey", s -> keyed(s, 6).orderingKey(), hash("b")),
+            same(
+                    "DeliveryRecord.orderingKey",
+                    s -> s.queue("keyed.dlq").deliveries().records().get(1).orderingKey(),
+                    hash("a")),
+            new Row("GridState.locks", s -> s.locks().byName().values().count(s::isHeld), 1, 0, 0),
+            new Row("Locks.byName", s -> s.locks().byName().keySet().mkString(), "report", "", ""),
+            same("Locks.lastToken", s -> s.locks().lastToken(), 42),
+            holder("LockState.token", (s, lock) -> lock.token(), 41),
+            holder("LockState.holder", (s, lock) -> lock.holder(), HOLDER),
+            holder("LockState.node", (s, lock) -> lock.node(), "node-1"),
+            holder("LockState.owner", (s, lock) -> lock.owner(), "billing"),
+            holder("LockState.leaseNanos", (s, lock) -> lock.leaseNanos(), HOUR),
+            holder("LockState.deadline", (s, lock) -> left(s, lock.deadline()), 1));
 
     private PreservedState() {}
 
@@ -181,6 +260,9 @@ final class PreservedState {
     static TestGrid build() {
         TestGrid grid = TestGrid.withSession();
         grid.upgradeTo(FeatureLevel.LATEST);
+        addKeyedQueue(grid);
+        grid.bridge(3 * HOUR);
+        grid.advance(HOUR / 60); // the grace period
         grid.run(new CatalogAction.CreateMap(MapSettings.of("deleted", "bytes", "bytes")));
         grid.run(new CatalogAction.DeleteMap("deleted", true));
         grid.run(new CatalogAction.CreateMap(MAP.withTtl(null)));
@@ -200,6 +282,7 @@ final class PreservedState {
         grid.run(new DeliveryAction.Reject(new DeliveryRef("q", created, 3, 1), "bad \"IBAN\"\n"));
         grid.run(new DeliveryAction.Nack(new DeliveryRef("q", created, 4, 1), 15 * HOUR, true, "later"));
         grid.advance(6 * HOUR);
+        grid.run(new QueueAction.OfferWith("keyed", KEYED_BODIES.get(6), YOUNG_KEY, 0));
         Action tooLarge = TestGrid.offer("q", "x".repeat(6_000));
         grid.run(new CompositeAction.Idempotent("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
         grid.run(new CompositeAction.Idempotent("full", 1, tooLarge));
@@ -210,7 +293,58 @@ final class PreservedState {
         grid.run(new DeliveryAction.Redrive("q", 1));
         grid.run(new CatalogAction.DefineQueue(QUEUE, true));
         grid.run(new ElementAction.Pause("q", true));
+
+        grid.run(new LockAction.RaiseTokens(40));
+        grid.run(new LockAction.Acquire("report", HOLDER, "billing", HOUR));
+        grid.run(new LockAction.Acquire("released", HOLDER, "billing", HOUR));
+        grid.run(new LockAction.Release("released", 42));
         return grid;
+    }
+
+    private static void addKeyedQueue(TestGrid grid) {
+        grid.run(new CatalogAction.CreateQueue(QueueSettings.of("keyed", "string")
+                .with(DeliverySettings.UNSET.withDedupWindow(Duration.ofHours(20)))));
+        for (int i = 0; i < 6; i++) {
+            grid.run(new QueueAction.OfferWith(
+                    "keyed", KEYED_BODIES.get(i), i == 0 ? OLD_KEY : null, i == 3 || i == 4 ? 30 * HOUR : 0));
+        }
+        grid.run(new DeliveryAction.Receive("keyed", 1, HOUR));
+        grid.run(new DeliveryAction.Reject(
+                new DeliveryRef("keyed", keyed(grid.state).created(), 1, 1), "bad"));
+    }
+
+    /** A value of the lock's holder, which every restore drops. */
+    private static Row holder(String covers, BiFunction<GridState, LockState, Object> probe, Object value) {
+        return new Row(
+                covers,
+                s -> s.locks()
+                        .byName()
+                        .get("report")
+                        .map(lock -> probe.apply(s, lock))
+                        .getOrElse("dropped"),
+                value,
+                "dropped",
+                "dropped");
+    }
+
+    static QueueState keyed(GridState state) {
+        return state.queues().get("keyed").get();
+    }
+
+    private static DeliveryRecord keyed(GridState state, long sequence) {
+        return keyed(state).deliveries().records().get(sequence);
+    }
+
+    private static DedupKeys keys(GridState state) {
+        return keyed(state).deliveries().dedup();
+    }
+
+    private static OrderingKeys.Key ordering(GridState state, String key) {
+        return keyed(state).deliveries().ordering().keys().get(hash(key)).get();
+    }
+
+    private static long hash(String key) {
+        return new Envelope(key, Map.of(), 0).orderingHash();
     }
 
     private static Row same(String covers, Function<GridState, Object> probe, Object value) {

@@ -8,6 +8,7 @@ import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.state.PreservedState.Row;
 import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
@@ -71,17 +72,26 @@ class PreservedStateTest {
     }
 
     @Test
+    void checkpointRoundTrips() throws IOException {
+        GridState state = PreservedState.build().state;
+        byte[] checkpoint = StateCodecTest.write(state);
+        GridState decoded = StateCodecTest.read(checkpoint);
+        assertThat(decoded).isEqualTo(state);
+        assertThat(StateCodecTest.write(decoded)).isEqualTo(checkpoint);
+    }
+
+    @Test
     void restart() throws IOException {
         backUp(source());
         closeAll();
-        verify(start("source", 0), Row::offline);
+        verify(start("source", 0), Row::restarted);
     }
 
     /** The source's log starts after its data, so a new node has to receive a snapshot. */
     @Test
     void snapshot() throws IOException {
         backUp(source());
-        verify(start("learner", 1, 0), Row::offline);
+        verify(start("learner", 1, 0), Row::restarted);
     }
 
     @Test
@@ -98,8 +108,9 @@ class PreservedStateTest {
                 .mapToObj(i -> start("node-" + i, i, 0, 1, 2))
                 .toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
-                .isEqualTo("loaded: queue q = 7, queue failed = 1, map m = 3, producers = 3; "
-                        + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
+                .isEqualTo(
+                        "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, map m = 3, producers = 3; "
+                                + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
         for (NodeView node : cluster) {
             verify(node, Row::online);
         }
@@ -121,8 +132,11 @@ class PreservedStateTest {
         Member self = new Member(new NodeId("source"), new StorageId(UUID.randomUUID()));
         ClusterId cluster = new ClusterId(UUID.randomUUID());
         LogPosition position = new LogPosition(2, grid.state.appliedIndex() + 1);
-        GridState state =
+        GridState withoutHolders =
                 grid.state.inNewCluster(position, new Configuration(cluster, List.of(self), 0, FeatureLevel.LATEST));
+        GridState state = TestGrid.with(withoutHolders, withoutHolders.expiry(), grid.state.locks());
+        Consumer<SavedState.BodySink> keyedBodies = sink -> IntStream.range(0, PreservedState.KEYED_BODIES.size())
+                .forEach(i -> sink.body(i + 1, PreservedState.KEYED_BODIES.get(i)));
         Consumer<SavedState.BodySink> bodies = sink -> PreservedState.ELEMENTS.forEach(
                 element -> sink.body(PreservedState.sequence(state, element), TestGrid.bytes(element)));
         storage.create(
@@ -132,7 +146,11 @@ class PreservedStateTest {
                         position,
                         state.time(),
                         out -> StateCodec.write(state, out),
-                        Map.of(PreservedState.queue(state).created(), bodies)),
+                        Map.of(
+                                PreservedState.queue(state).created(),
+                                bodies,
+                                PreservedState.keyed(state).created(),
+                                keyedBodies)),
                 new Random(1));
         return start("source", 0);
     }
@@ -172,6 +190,12 @@ class PreservedStateTest {
                     queue.tail(),
                     (sequence, body) -> bodies.add(TestGrid.text(body)));
             assertThat(bodies).isEqualTo(PreservedState.ELEMENTS);
+            QueueState keyed = PreservedState.keyed(state);
+            List<byte[]> wrapped = new ArrayList<>();
+            files.bodies(keyed.created(), 1, keyed.tail(), (sequence, body) -> wrapped.add(body));
+            assertThat(wrapped)
+                    .as("payloads with their ordering keys and headers")
+                    .containsExactlyElementsOf(PreservedState.KEYED_BODIES);
         }
     }
 }

@@ -11,9 +11,11 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
@@ -87,6 +89,40 @@ public final class TestGrid {
     public void upgradeTo(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE_1), 0);
         apply(EntryKind.CONFIGURATION, alone.atLevel(level).encode());
+    }
+
+    /** Sets only the counters, because two million real keys would take minutes. */
+    void setKeyCounters(long ordered, long dedupKeys) {
+        ExpiryIndex real = state.expiry();
+        state = with(
+                state,
+                new ExpiryIndex(real.deadlines(), real.graceStart(), real.graceEnd(), real.held(), ordered, dedupKeys),
+                state.locks());
+    }
+
+    static GridState with(GridState state, ExpiryIndex expiry, Locks locks) {
+        return new GridState(
+                state.appliedIndex(),
+                state.appliedEpoch(),
+                state.time(),
+                state.configuration(),
+                state.formation(),
+                state.queues(),
+                state.maps(),
+                state.sessions(),
+                state.ended(),
+                state.tombstones(),
+                state.used(),
+                expiry,
+                state.producers(),
+                locks,
+                state.hash());
+    }
+
+    /** Passes time during which the cluster was stopped [T5]. */
+    void bridge(long nanos) {
+        advance(nanos);
+        apply(EntryKind.NO_OP, new EpochStart(1, nanos).encode());
     }
 
     Outcome open(UUID session, Member owner, long start) {

@@ -19,17 +19,19 @@ import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.loop.leader.ActionTable.Limit;
 import io.ngrid.node.loop.leader.ActionTable.Row;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.lock.Locks;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -122,7 +124,7 @@ class ActionLimitsTest {
                 .isFalse();
     }
 
-    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a}. */
+    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a}, and lock {@code held} token 1. */
     private static final class Cluster {
         final LeaderScript script = LeaderScript.ready();
         long sequence;
@@ -140,6 +142,8 @@ class ActionLimitsTest {
             run(new QueueAction.OfferDelayed("other", BODY, MINUTE));
             run(new CatalogAction.CreateMap(ActionTable.MAP));
             run(ActionTable.put('a', 100));
+            run(new RestoreAction.AddKeys("q", List.of(new SavedKey(ActionTable.REMEMBERED, 0))));
+            run(new LockAction.Acquire("held", SESSION, "owner", MINUTE));
         }
 
         Cluster run(Action action) {
@@ -192,7 +196,7 @@ class ActionLimitsTest {
                             real.used(),
                             expiries,
                             real.producers(),
-                            Locks.NONE,
+                            real.locks(),
                             real.hash()),
                     List.of(),
                     script.now);
@@ -221,6 +225,8 @@ class ActionLimitsTest {
             }
             return result.equals(new Result.Flag(false))
                     || result.equals(new Result.Count(0))
+                    || (result instanceof Result.Offered offered && offered.verdict() == Result.Verdict.FULL)
+                    || (result instanceof Result.Locked locked && locked.token() == 0)
                     || (result instanceof Result.Redriven page && page.count() == 0)
                     || (result instanceof Result.Step step && step.verdict() != Result.Verdict.DONE);
         }

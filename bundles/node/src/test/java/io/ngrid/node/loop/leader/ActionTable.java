@@ -16,16 +16,21 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +57,7 @@ final class ActionTable {
     static final long MINUTE = 60_000_000_000L;
     static final QueueSettings QUEUE = QueueSettings.of("q", "bytes");
     static final MapSettings MAP = MapSettings.of("m", "bytes", "bytes");
+    static final UUID REMEMBERED = new UUID(3, 4);
     static final List<byte[]> BODY = List.of(new byte[] {42});
 
     private static final DeliveryRef IN_FLIGHT = new DeliveryRef("q", 3, 2, 1);
@@ -61,6 +67,15 @@ final class ActionTable {
     private static final Action OFFER = new QueueAction.Offer("q", BODY);
     private static final Action DELAYED = new QueueAction.OfferDelayed("q", BODY, MINUTE);
     private static final Action ACK = new DeliveryAction.Ack(IN_FLIGHT);
+
+    private static final UUID DIGEST = new UUID(5, 6);
+    private static final QueueSettings WINDOW =
+            NEW_QUEUE.with(DeliverySettings.UNSET.withDedupWindow(Duration.ofHours(1)));
+    private static final Action KEYED =
+            new QueueAction.OfferWith("q", Envelope.wrap(BODY.get(0), "k", Map.of("h", "v")), DIGEST, 0);
+    private static final Action KEYED_DELAYED = new QueueAction.OfferWith("q", BODY.get(0), DIGEST, MINUTE);
+    private static final Action PUT_EXPIRING = new MapAction.PutWithExpiry(put('b', 1), MINUTE, true);
+    private static final Action HOLDING = new LockAction.Check("held", 1);
 
     static final List<Row> ROWS = List.of(
             row("create-queue", 0, new CatalogAction.CreateQueue(NEW_QUEUE)),
@@ -133,7 +148,47 @@ final class ActionTable {
             row("deliver-element", 7, new ElementAction.DeliverNow("other", 2)),
             row("move-element", 7, new ElementAction.Move("q", 3, 1, "q", BODY.get(0)), DISK, CAPACITY, CAPACITY_BYTES),
             row("pause", 7, new ElementAction.Pause("q", true)),
-            row("resume", 7, new ElementAction.Pause("q", false)));
+            row("resume", 7, new ElementAction.Pause("q", false)),
+            row("create-queue-with-window", 8, new CatalogAction.CreateQueue(WINDOW)),
+            row(
+                    "define-queue-with-window",
+                    8,
+                    new CatalogAction.DefineQueue(
+                            WINDOW.with(WINDOW.deliveries().withDeadLetters("failed")), false)),
+            row(
+                    "offer-without-options",
+                    8,
+                    new QueueAction.OfferWith("q", BODY.get(0), null, 0),
+                    DISK,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("offer-keyed", 8, KEYED, DISK, CAPACITY, CAPACITY_BYTES),
+            row("offer-keyed-delayed", 8, KEYED_DELAYED, DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("offer-duplicate", 8, new QueueAction.OfferWith("q", BODY.get(0), REMEMBERED, 0), DISK),
+            row("cancel-element", 8, new ElementAction.Cancel("q", 3)),
+            row("restore-keys", 8, new RestoreAction.AddKeys("q", List.of(new SavedKey(DIGEST, MINUTE))), DISK),
+            row("put-with-expiry", 8, PUT_EXPIRING, DISK, MAP_MEMORY),
+            row("put-smaller-with-expiry", 8, new MapAction.PutWithExpiry(put('a', 1), 0, false), DISK),
+            row("acquire-lock", 8, new LockAction.Acquire("free", DIGEST, "owner", MINUTE)),
+            row("renew-lock", 8, new LockAction.Renew("held", 1, MINUTE)),
+            row("release-lock", 8, new LockAction.Release("held", 1)),
+            row("check-lock", 8, HOLDING),
+            row("raise-tokens", 8, new LockAction.RaiseTokens(1_000)),
+            row("atomic-keyed", 8, atomically(KEYED), DISK, CAPACITY, CAPACITY_BYTES),
+            row(
+                    "atomic-keyed-delayed",
+                    8,
+                    atomically(KEYED_DELAYED),
+                    DISK,
+                    CAPACITY,
+                    CAPACITY_BYTES,
+                    HELD,
+                    HELD_RESERVE),
+            row("atomic-ack-and-keyed-delayed", 8, atomically(ACK, KEYED_DELAYED), DISK),
+            row("atomic-put-with-expiry", 8, atomically(PUT_EXPIRING), DISK, MAP_MEMORY),
+            row("atomic-holding-and-ack", 8, atomically(HOLDING, ACK)),
+            row("atomic-holding-and-offer", 8, atomically(HOLDING, OFFER), DISK, CAPACITY, CAPACITY_BYTES),
+            row("idempotent-atomic-keyed", 8, once(atomically(HOLDING, KEYED)), DISK, CAPACITY, CAPACITY_BYTES));
 
     private ActionTable() {}
 

@@ -1,0 +1,83 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Expiry;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.node.loop.NodeDependencies;
+import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
+import io.ngrid.transport.NettyTransportFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Random;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster at feature level 7 refuses offer options, expiries and locks, and changes nothing [U1]. */
+class OptionsBelowTheirLevelTest {
+    @Test
+    void callsAreNotExecuted(@TempDir Path directory) {
+        NGridConfig config = Timeouts.config()
+                .port(Ports.free(1)[0])
+                .dataDirectory(directory)
+                .build();
+        NqueueStorageFactory storage = new NqueueStorageFactory();
+        NodeDependencies dependencies = new NodeDependencies(
+                new NettyTransportFactory(),
+                new CoreElectionFactory(),
+                new CoreReplicationFactory(),
+                storage,
+                () -> storage.disk(directory),
+                new ThreadLanes(config.nodeId()),
+                new Random(),
+                FeatureLevel.OFFER_OPTIONS - 1,
+                InstantSource.system());
+        try (RunningNode node = new RunningNode(config, dependencies)) {
+            node.start();
+            assertRefusals(node);
+        }
+    }
+
+    private static void assertRefusals(RunningNode node) {
+        DistributedQueue<String> queue = node.queue("q", Codecs.string());
+        DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
+        OfferOptions options = OfferOptions.NONE.withHeader("h", "v");
+        QueueSettings window =
+                QueueSettings.of("w", "string").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofMinutes(1)));
+        assertThat(queue.offer("plain")).isTrue();
+        List<ThrowingCallable> calls = List.of(
+                () -> queue.offer("a", options),
+                () -> queue.cancel(1),
+                () -> node.atomically(map.putting("k", "v"), queue.offering("a", options)),
+                () -> node.atomically(map.putting("k", "v", Expiry.KEEP)),
+                () -> map.putIfAbsent("k", "v", Expiry.KEEP),
+                () -> map.replaceIfVersion("k", 0, "v", Expiry.KEEP),
+                () -> map.merge("k", "v", String::concat, Expiry.KEEP),
+                () -> node.queue(window, Codecs.string()),
+                () -> node.lock("l").tryAcquire());
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(call)
+                        .isInstanceOf(NotExecutedException.class)
+                        .hasMessageContaining("feature level 7"));
+        assertThatThrownBy(queue.offerAsync("a", options)::join).hasCauseInstanceOf(NotExecutedException.class);
+        assertThat(queue).containsExactly("plain");
+        assertThat(map.size()).isZero();
+    }
+}
