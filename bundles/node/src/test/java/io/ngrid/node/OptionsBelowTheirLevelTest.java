@@ -59,25 +59,29 @@ class OptionsBelowTheirLevelTest {
         DistributedQueue<String> queue = node.queue("q", Codecs.string());
         DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
         OfferOptions options = OfferOptions.NONE.withHeader("h", "v");
-        QueueSettings window =
-                QueueSettings.of("w", "string").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofMinutes(1)));
+        QueueSettings window = QueueSettings.of("w", "string")
+                .with(DeliverySettings.UNSET.withMaxDeliveries(3).withDedupWindow(Duration.ofMinutes(1)));
         assertThat(queue.offer("plain")).isTrue();
         List<ThrowingCallable> calls = List.of(
                 () -> queue.offer("a", options),
+                () -> assertThat(queue.offerAsync("a", options)).isNotNull(),
                 () -> queue.cancel(1),
                 () -> node.atomically(map.putting("k", "v"), queue.offering("a", options)),
                 () -> node.atomically(map.putting("k", "v", Expiry.KEEP)),
                 () -> map.putIfAbsent("k", "v", Expiry.KEEP),
                 () -> map.replaceIfVersion("k", 0, "v", Expiry.KEEP),
                 () -> map.merge("k", "v", String::concat, Expiry.KEEP),
-                () -> node.queue(window, Codecs.string()),
                 () -> node.lock("l").tryAcquire());
         assertThat(calls)
                 .allSatisfy(call -> assertThatThrownBy(call)
                         .isInstanceOf(NotExecutedException.class)
                         .hasMessageContaining("feature level 7"));
-        assertThatThrownBy(queue.offerAsync("a", options)::join).hasCauseInstanceOf(NotExecutedException.class);
+
         assertThat(queue).containsExactly("plain");
         assertThat(map.size()).isZero();
+
+        // Like other settings that the cluster lacks, a handle's window is ignored with a warning.
+        assertThat(node.queue(window, Codecs.string()).offer("plain")).isTrue();
+        assertThat(node.queues()).contains(window.with(DeliverySettings.UNSET.withMaxDeliveries(3)));
     }
 }

@@ -173,7 +173,8 @@ final class LazyCreation {
 
     /** Strips the settings that older nodes would reject. A handle that names them after the upgrade sets them. */
     private Action withoutUnsupportedSettings(Action requested) {
-        if (client.level() >= FeatureLevel.DELIVERIES) {
+        int level = client.level();
+        if (level >= requested.level()) {
             return requested;
         }
         String ignored = "ignored until all nodes support these settings; ngrid:upgrade lists the nodes to upgrade";
@@ -182,6 +183,14 @@ final class LazyCreation {
             return new CatalogAction.CreateMap(map.settings().withTtl(null));
         }
         QueueSettings queue = ((CatalogAction.CreateQueue) requested).settings();
+        if (level >= FeatureLevel.DELIVERIES) {
+            LOG.warn(
+                    "queue={} dedup.window={}: {}",
+                    queue.name(),
+                    queue.deliveries().dedupWindow(),
+                    ignored);
+            return new CatalogAction.CreateQueue(queue.with(queue.deliveries().withDedupWindow(null)));
+        }
         LOG.warn("queue={} {}: {}", queue.name(), queue.deliveries(), ignored);
         return new CatalogAction.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
