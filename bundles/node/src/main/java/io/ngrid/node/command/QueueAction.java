@@ -193,7 +193,8 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK.holding(delayNanos > 0 ? 1 : 0);
+            boolean holds = delayNanos > 0 && (dedupKey == null || !state.remembers(queue, dedupKey));
+            return Footprint.DISK.holding(holds ? 1 : 0);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.ngrid.node.command;
 
+import java.util.UUID;
+
 /** The facts about the replicated state that an action needs to compute its {@link Footprint}. */
 public interface StateView {
     boolean isDeadLetterQueue(String queue);
@@ -12,4 +14,7 @@ public interface StateView {
 
     /** The change in a map's estimated memory if the entry were written; 0 if the map does not exist. */
     long growth(String map, byte[] key, byte[] value);
+
+    /** Whether a queue has a deduplication key, so that an offer with it adds nothing. */
+    boolean remembers(String queue, UUID dedupKey);
 }

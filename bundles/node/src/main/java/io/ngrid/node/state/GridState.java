@@ -461,4 +461,9 @@ public record GridState(
     public boolean isHeld(LockState lock) {
         return !expiry.isExpired(lock.deadline(), time);
     }
+
+    @Override
+    public boolean remembers(String queue, UUID dedupKey) {
+        return queues.get(queue).exists(target -> target.deliveries().dedup().get(dedupKey) != null);
+    }
 }

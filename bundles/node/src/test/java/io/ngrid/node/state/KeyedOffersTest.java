@@ -85,6 +85,14 @@ class KeyedOffersTest {
     }
 
     @Test
+    void delayedDuplicateDoesNotCountAsAHeldElement() {
+        Action delayed = new QueueAction.OfferWith("q", body(null), new UUID(1, 1), SECOND);
+        assertThat(delayed.footprint(grid.state).held()).isEqualTo(1);
+        grid.run(delayed);
+        assertThat(delayed.footprint(grid.state).held()).isZero();
+    }
+
+    @Test
     void rejectedOfferDropsNoElement() {
         grid.createQueue("ring", 1, FullPolicy.DROP_OLDEST);
         grid.run(TestGrid.offer("ring", "kept"));
