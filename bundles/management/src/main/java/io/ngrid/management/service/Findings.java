@@ -58,7 +58,7 @@ final class Findings {
 
     private static void cluster(NodeStatus status, List<Finding> found) {
         NodeStatus.QuorumView quorums = status.quorums();
-        String reason = status.reason().isEmpty() ? "." : ": " + status.reason();
+        String reason = status.reason().isEmpty() ? "." : ": " + status.reason() + ".";
         switch (status.state()) {
             case FORMING ->
                 found.add(cluster(

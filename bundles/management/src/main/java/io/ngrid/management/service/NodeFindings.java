@@ -32,7 +32,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, List<Finding> found
     }
 
     private void checkState(NodeStatus.QuorumView quorums) {
-        String reason = node.reason().isEmpty() ? "." : ": " + node.reason();
+        String reason = node.reason().isEmpty() ? "." : ": " + node.reason() + ".";
         if (node.state().equals(Summaries.UNREACHABLE)) {
             String margin = node.role() == MemberRole.VOTER && quorums.isEnough() && quorums.mayFail() == 0
                     ? "; one more failure stops writes."
@@ -100,7 +100,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, List<Finding> found
                     "node-slow",
                     "is slow: one acknowledgement in ten takes "
                             + Units.rounded(node.acks().p90Micros() / 1_000) + " or longer.",
-                    "Its disk is not the cause. Check its network, CPU and garbage collection.");
+                    "Its disk is not the cause. Check its network, CPU and garbage collection; if all followers are slow, check the leader's.");
         }
         long free = node.diskFreeBytes();
         if (node.disk() != DiskHealth.FULL
