@@ -9,6 +9,7 @@ import { closeDialogs, showFailure } from "./parts/dialogs.js";
 import { polled } from "./parts/loaded.js";
 import { eventsView } from "./views/events.js";
 import { frame, SECTIONS } from "./views/frame.js";
+import { locksView } from "./views/locks.js";
 import { loginView } from "./views/login.js";
 import { mapView } from "./views/map.js";
 import { mapsView } from "./views/maps.js";
@@ -23,7 +24,14 @@ const REFRESH_MILLIS = 2_000;
 const ROLES = ["viewer", "manager", "admin"];
 
 /** @type {Record<string, (context: Context) => View>} */
-const LISTS = { "": overviewView, nodes: nodesView, queues: queuesView, maps: mapsView, events: eventsView };
+const LISTS = {
+  "": overviewView,
+  nodes: nodesView,
+  queues: queuesView,
+  maps: mapsView,
+  locks: locksView,
+  events: eventsView,
+};
 /** @type {Record<string, (context: Context) => View>} */
 const DETAILS = { queues: queueView, maps: mapView };
 

@@ -94,8 +94,8 @@ export const logIn = (user, password) =>
 export const endSession = () => request("logout", MONITORING_TIMEOUT_MILLIS, new URLSearchParams());
 
 /**
- * Lists all queues or maps, so that filtering and sorting need no request and work while the node is gone.
- * @param {"queues" | "maps"} route
+ * Lists all queues, maps or locks, so that filtering and sorting need no request and work while the node is gone.
+ * @param {"queues" | "maps" | "locks"} route
  * @returns {Promise<any[]>}
  */
 export async function listAll(route) {

@@ -45,7 +45,13 @@
 
 /**
  * @typedef {{sequence: number, state: "READY" | "DELAYED" | "IN_FLIGHT" | "DEAD", attempts: number, ageMillis: number,
- *   remainingMillis: number, node: string, reason: string, content: Content}} QueueElement
+ *   remainingMillis: number, node: string, reason: string, content: Content, orderingKey: string,
+ *   headers: Record<string, string>}} QueueElement
+ */
+
+/**
+ * @typedef {{name: string, token: string, node: string, owner: string, leaseMillis: number,
+ *   remainingMillis: number}} LockSummary
  */
 
 /**

@@ -11,7 +11,7 @@ import { button, card, facts, faint } from "./widgets.js";
 /** @typedef {"queue" | "map"} Kind */
 
 /** The codecs for which the server can encode what a user types. */
-export const TEXT_CODECS = ["string", "bytes"];
+export const TEXT_CODECS = ["string", "bytes", "json"];
 export const CODECS = [...TEXT_CODECS, "kryo"];
 
 /** @type {Record<string, Partial<Field>>} */
@@ -21,6 +21,7 @@ const FIELDS = {
   "full.policy": { options: ["reject", "drop-oldest"] },
   "element.ttl": { hint: "Elements expire after this time, such as 12h, or none." },
   "max.deliveries": { hint: "Attempts before an element becomes a dead letter; 0 is unlimited." },
+  "dedup.window": { hint: "Deduplication keys are remembered for this time, such as 1h." },
   order: { options: ["normal", "strict"] },
   ttl: { hint: "The default time to live of an entry, such as 12h, or none." },
 };

@@ -6,13 +6,21 @@ import { button } from "../parts/widgets.js";
 /** @import {Context, Queue, QueueElement} from "../core/types.js" */
 
 /**
+ * Whether an element waits for an earlier one with its ordering key, and therefore cannot be delivered now.
+ * @param {QueueElement} element
+ */
+export const waitsForKey = ({ state, remainingMillis, orderingKey }) =>
+  state === "DELAYED" && remainingMillis < 0 && orderingKey !== "";
+
+/**
  * The buttons that change some elements, all of which are in one state.
  * @param {Context} context
- * @param {QueueElement["state"]} state
- * @param {number[]} sequences
+ * @param {QueueElement[]} elements at least one
  * @param {(sequence: number) => void} done called for each element that was changed
  */
-export function elementActions(context, state, sequences, done) {
+export function elementActions(context, elements, done) {
+  const { state } = elements[0];
+  const sequences = elements.map(({ sequence }) => sequence);
   const queue = context.name;
   const subject = sequences.length === 1 ? `element ${sequences[0]}` : plural(sequences.length, "element");
   const remaining = [...sequences];
@@ -73,7 +81,7 @@ export function elementActions(context, state, sequences, done) {
   return (
     context.may("manager") && [
       state === "DEAD" && button("Retry", retry, { kind: "primary" }),
-      state === "DELAYED" && button("Deliver now", deliver, { kind: "primary" }),
+      state === "DELAYED" && !elements.some(waitsForKey) && button("Deliver now", deliver, { kind: "primary" }),
       button("Move", () => listAll("queues").then(move, (error) => showFailure(`Move ${subject}`, asApiError(error)))),
       button("Delete", remove, { kind: "danger" }),
     ]

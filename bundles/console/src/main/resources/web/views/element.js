@@ -7,7 +7,7 @@ import { contentViewer } from "../parts/content.js";
 import { drawer } from "../parts/drawer.js";
 import { fetched } from "../parts/loaded.js";
 import { badge, facts } from "../parts/widgets.js";
-import { elementActions } from "./element-actions.js";
+import { elementActions, waitsForKey } from "./element-actions.js";
 
 /** @import {Child} from "../core/dom.js" */
 /** @import {Context, QueueElement} from "../core/types.js" */
@@ -33,8 +33,10 @@ export function elementPanel(context) {
             h("h3", null, "Reason"),
             h("pre.content.reason", { tabindex: 0, role: "group", "aria-label": "Reason" }, element.reason),
           ),
+        Object.keys(element.headers).length > 0 &&
+          h("div.stack.headers", null, h("h3", null, "Headers"), facts(Object.entries(element.headers))),
         content(),
-        h("div.row", null, elementActions(context, element.state, [element.sequence], panel.close)),
+        h("div.row", null, elementActions(context, [element], panel.close)),
       ]),
     );
   }
@@ -54,13 +56,16 @@ export function elementPanel(context) {
 }
 
 /** @param {QueueElement} element */
-function describe({ state, attempts, ageMillis, remainingMillis, node }) {
+function describe(element) {
+  const { state, attempts, ageMillis, remainingMillis, node, orderingKey } = element;
   /** @type {[string, Child][]} */
   const rows = [
     ["State", badge(state === "DEAD" ? "warn" : "info", label(state))],
     ["Attempts", count(attempts)],
     [state === "DEAD" ? "Failed" : "Offered", ageMillis >= 0 && `${duration(ageMillis)} ago`],
     [state === "DELAYED" ? "Due" : "Lease ends", remainingMillis >= 0 && `in ${duration(remainingMillis)}`],
+    ["Due", waitsForKey(element) && "waits for its key: an earlier element must finish first"],
+    ["Ordering key", orderingKey],
     [state === "IN_FLIGHT" ? "Held by" : "Last held by", node],
   ];
   return rows.filter(([, value]) => value);

@@ -6,7 +6,7 @@ import { go, linkHere, numberParameter, parameter } from "../core/route.js";
 import { fetched } from "../parts/loaded.js";
 import { table } from "../parts/table.js";
 import { badge, button, card, empty, faint } from "../parts/widgets.js";
-import { elementActions } from "./element-actions.js";
+import { elementActions, waitsForKey } from "./element-actions.js";
 import { elementPanel } from "./element.js";
 import { purgeDeadLetters, redrive } from "./queue-actions.js";
 
@@ -23,7 +23,7 @@ const STATES = /** @type {const} */ ([
     id: "DELAYED",
     figure: "delayed",
     none: "No delayed elements",
-    about: "Elements that wait for their time or for a retry appear here.",
+    about: "Elements that wait for their time, their ordering key or a retry appear here.",
   },
   {
     id: "IN_FLIGHT",
@@ -45,6 +45,12 @@ const firstSequence = () => numberParameter("from") ?? 0;
 /** @type {(title: string, kind: string, text: (element: QueueElement) => string) => Column<QueueElement>} */
 const column = (title, kind, text) => ({ title, kind, cell: (element) => text(element) || faint(NONE) });
 
+/** @param {QueueElement["headers"]} headers */
+const headerList = (headers) =>
+  Object.entries(headers)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(", ");
+
 /** @param {QueueElement["state"]} state */
 function columns(state) {
   /** @type {(Column<QueueElement> | false)[]} */
@@ -57,12 +63,17 @@ function columns(state) {
     {
       title: "Content",
       kind: "fill",
-      cell: ({ sequence, content, reason }) => [
+      cell: ({ sequence, content, reason, orderingKey, headers }) => [
         h("a.clip.mono", { href: linkHere({ element: sequence }), tabindex: -1 }, content.text || faint("empty")),
         reason && h("span.clip.small.cause", null, reason),
+        orderingKey && h("span.clip.small.muted", null, `Ordering key: ${orderingKey}`),
+        Object.keys(headers).length > 0 && h("span.clip.small.muted", null, `Headers: ${headerList(headers)}`),
       ],
     },
-    state === "DELAYED" && column("Due in", "number", (element) => duration(element.remainingMillis)),
+    state === "DELAYED" &&
+      column("Due in", "number", (element) =>
+        waitsForKey(element) ? "waits for its key" : duration(element.remainingMillis),
+      ),
     state === "IN_FLIGHT" && column("Held by", "", (element) => element.node),
     state === "IN_FLIGHT" &&
       column("Lease ends in", "number secondary", (element) => duration(element.remainingMillis)),
@@ -134,13 +145,11 @@ export function elementBrowser(context) {
   /** @type {(queue: Queue, deadLetterQueue: string | undefined) => Child} */
   function toolbar(queue, deadLetterQueue) {
     const state = shownState().id;
-    const chosen = (page.data?.elements ?? [])
-      .map(({ sequence }) => sequence)
-      .filter((sequence) => selected.has(sequence));
+    const chosen = (page.data?.elements ?? []).filter(({ sequence }) => selected.has(sequence));
     if (chosen.length > 0) {
       return [
         h("strong", null, `${chosen.length} selected`),
-        elementActions(context, state, chosen, (sequence) => selected.delete(sequence)),
+        elementActions(context, chosen, (sequence) => selected.delete(sequence)),
       ];
     }
     return [

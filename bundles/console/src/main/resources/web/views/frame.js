@@ -11,7 +11,14 @@ import { badge, button } from "../parts/widgets.js";
 /** @import {Overview, Session} from "../core/types.js" */
 
 /** @type {Record<string, string>} */
-export const SECTIONS = { "": "Overview", nodes: "Nodes", queues: "Queues", maps: "Maps", events: "Events" };
+export const SECTIONS = {
+  "": "Overview",
+  nodes: "Nodes",
+  queues: "Queues",
+  maps: "Maps",
+  locks: "Locks",
+  events: "Events",
+};
 
 /**
  * The navigation, and the state of the connection and of the quorum, around a view.

@@ -12,7 +12,7 @@ import { amount, empty, faint, filterField, heading, textFilter } from "../parts
 
 const NEW_MAP = [
   { name: "value.codec", label: "Value codec", options: CODECS },
-  { name: "value.classes", label: "Value classes", hint: "Only for kryo: class names, separated by commas." },
+  { name: "value.classes", label: "Value classes", hint: "Only for json and kryo: class names, separated by commas." },
   { name: "ttl", label: "Time to live", hint: "The default for an entry, such as 12h. Leave it empty for none." },
 ];
 

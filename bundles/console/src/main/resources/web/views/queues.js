@@ -12,7 +12,7 @@ import { choices, empty, filterField, heading, textFilter } from "../parts/widge
 
 const NEW_QUEUE = [
   { name: "codec", label: "Codec", options: CODECS },
-  { name: "classes", label: "Classes", hint: "Only for kryo: class names, separated by commas." },
+  { name: "classes", label: "Classes", hint: "Only for json and kryo: class names, separated by commas." },
   { name: "capacity", label: "Capacity", hint: "The maximum number of elements. Leave it empty for no limit." },
 ];
 
