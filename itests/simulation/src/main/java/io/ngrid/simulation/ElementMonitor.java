@@ -53,6 +53,12 @@ final class ElementMonitor {
 
     /** The one of {@link #QUEUES} whose elements an action changes, or null. */
     static @Nullable String queueOf(Action action) {
+        String queue = anyQueueOf(action);
+        return QUEUES.contains(queue) ? queue : null;
+    }
+
+    /** The queue whose elements an action changes, or an empty string. */
+    static String anyQueueOf(Action action) {
         String queue = "";
         if (action instanceof ElementAction element) {
             queue = element.queue();
@@ -69,7 +75,7 @@ final class ElementMonitor {
         } else if (action instanceof DeliveryAction.Settling settling) {
             queue = settling.delivery().queue();
         }
-        return QUEUES.contains(queue) ? queue : null;
+        return queue;
     }
 
     /** Records the first result of an operation. */

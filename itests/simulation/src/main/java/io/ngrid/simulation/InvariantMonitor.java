@@ -27,6 +27,8 @@ final class InvariantMonitor {
     final DeliveryMonitor deliveries = new DeliveryMonitor(this);
     final BoundedQueueMonitor boundedQueue = new BoundedQueueMonitor(this);
     final ElementMonitor elements = new ElementMonitor(this);
+    final KeyMonitor keys = new KeyMonitor(this);
+    final LockMonitor locks = new LockMonitor(this);
     final TtlMapMonitor ttlMap = new TtlMapMonitor(this);
     final StateMonitor states = new StateMonitor(this);
     final FeatureLevelMonitor levels = new FeatureLevelMonitor(this);

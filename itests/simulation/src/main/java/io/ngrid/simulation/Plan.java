@@ -69,6 +69,8 @@ record Plan(
     /** Further calls change the timing of a run, and tests rely on the low seeds to detect mutants. */
     private static final long LAST_SEED_WITHOUT_OPERATORS = 100;
 
+    private static final long LAST_SEED_WITHOUT_KEYS = 1_000;
+
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
     /** Derives the plan from a seed and the options that override it. */
@@ -134,6 +136,11 @@ record Plan(
             variations.remove(Variation.OS_DURABILITY);
         }
         return variations;
+    }
+
+    /** Whether clients also use offer options and locks. Their checks assume that no committed entry is lost. */
+    boolean hasKeysAndLocks() {
+        return seed > LAST_SEED_WITHOUT_KEYS && (durability() == Durability.FSYNC || isPowerSteady());
     }
 
     Durability durability() {

@@ -75,6 +75,7 @@ public final class Simulation {
     private final Recorder recorder;
     private final Workload workload;
     private final @Nullable ConsumerWorkload consumers;
+    private final @Nullable KeyWorkload keys;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -115,6 +116,7 @@ public final class Simulation {
         workload = new Workload(cluster, plan, recorder);
         consumers =
                 plan.variations().contains(Variation.CONSUMERS) ? new ConsumerWorkload(cluster, plan, recorder) : null;
+        keys = plan.hasKeysAndLocks() && !options.noKeysAndLocks() ? new KeyWorkload(cluster, plan, recorder) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -190,6 +192,9 @@ public final class Simulation {
         workload.start();
         if (consumers != null) {
             consumers.start();
+        }
+        if (keys != null) {
+            keys.start();
         }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
@@ -323,11 +328,16 @@ public final class Simulation {
         if (consumers != null) {
             consumers.stop();
         }
+        if (keys != null) {
+            keys.stop();
+        }
         await(
                 "[S4]",
                 "all pending calls complete, " + workload.pending() + " are in flight",
                 Math.max(plan.operationTimeoutNanos(), 5 * SECOND) + plan.operationTimeoutNanos() + GRACE,
-                () -> workload.pending() == 0 && (consumers == null || consumers.pending() == 0));
+                () -> workload.pending() == 0
+                        && (consumers == null || consumers.pending() == 0)
+                        && (keys == null || keys.pending() == 0));
         if (consumers != null) {
             await("[Q7]", "every lease and delay expires", 20 * SECOND, consumers::isIdle);
         }

@@ -3,6 +3,7 @@ package io.ngrid.simulation;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
@@ -57,13 +58,15 @@ final class StateMonitor implements LogMonitor.CommitListener {
         monitor.members.committed(entry);
         try {
             monitor.deliveries.beforeApply(entry);
+            monitor.keys.beforeApply(entry);
+            monitor.locks.beforeApply(entry);
             monitor.boundedQueue.beforeApply(entry.time());
             monitor.ttlMap.beforeApply(entry.index(), entry.time());
             ApplyResult applied = states.get(states.size() - 1).apply(entry);
             states.add(applied.state());
             applied.bodies()
                     .forEach(change -> change.forEachNew((queue, sequence, body) -> {
-                        long value = Values.decode(body);
+                        long value = Values.decode(Envelope.payload(body));
                         values.put(new Element(queue, sequence), value);
                         writtenAt.putIfAbsent(value, entry.index());
                     }));
@@ -78,6 +81,8 @@ final class StateMonitor implements LogMonitor.CommitListener {
             monitor.deliveries.afterApply(applied.state());
             if (lostStates.isEmpty()) {
                 monitor.elements.afterApply(applied.state());
+                monitor.keys.afterApply(applied.state());
+                monitor.locks.afterApply(applied.state());
             }
         } catch (RuntimeException e) {
             monitor.fail("[R6]", "entry " + entry + " cannot be applied: " + e);
@@ -86,6 +91,16 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
+        if (KeyMonitor.concerns(action) || LockMonitor.concerns(action)) {
+            if (operations.add(operation)) {
+                if (KeyMonitor.concerns(action)) {
+                    monitor.keys.executed(action, result);
+                } else {
+                    monitor.locks.executed(action, result);
+                }
+            }
+            return;
+        }
         if (ElementMonitor.queueOf(action) == null) {
             monitor.deliveries.executed(operation, action, result);
         }

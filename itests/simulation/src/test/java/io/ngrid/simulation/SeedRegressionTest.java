@@ -93,7 +93,7 @@ class SeedRegressionTest {
     @ParameterizedTest
     @ValueSource(longs = {507_677, 508_028, 500_098})
     void formerlyFailingSeedsPass(long seed) {
-        Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
+        Simulation.Outcome outcome = Simulation.run(seed, Options.any().withoutKeysAndLocks(), null);
         assertThat(outcome.rule()).as(outcome.message()).isNull();
     }
 }

@@ -13,6 +13,9 @@ import java.util.function.LongFunction;
  * @param violation the rule and how it was violated
  */
 record Detection(long seed, String violation) {
+    /** Only seeds above this use offer options and locks. */
+    static final long BLOCK = 1_000;
+
     String rule() {
         return violation.substring(0, violation.indexOf(' '));
     }
@@ -22,12 +25,12 @@ record Detection(long seed, String violation) {
      *
      * @param directory the compiled mutant
      * @param first the seed to try first
-     * @param seeds the last of the seeds, starting at 1, to try afterwards
+     * @param seeds how many seeds to try afterwards, starting at 1, or at 1,001 if the first is above 1,000
      */
     static Optional<Detection> find(Path directory, long first, long seeds) throws ReflectiveOperationException {
         LongFunction<String> run = Mutant.load(directory, SeedRun.class);
         for (long next = 0; next <= seeds; next++) {
-            long seed = next == 0 ? first : next;
+            long seed = next == 0 ? first : first - first % BLOCK + next;
             String violation = run.apply(seed);
             if (!violation.isEmpty() && !violation.startsWith(Finding.Kind.UNDECIDED.name())) {
                 return Optional.of(new Detection(seed, violation));

@@ -67,6 +67,10 @@ public final class Mutants {
             Map.entry("77", 116L),
             Map.entry("78", 116L),
             Map.entry("79", 116L),
+            Map.entry("80", 1_001L),
+            Map.entry("81", 1_002L),
+            Map.entry("82", 1_006L),
+            Map.entry("83", 1_028L),
             Map.entry("49", 8L),
             Map.entry("51", 3L));
 
@@ -491,8 +495,32 @@ public final class Mutants {
                     "79",
                     "a pause is left out of the checkpoint",
                     NODE + "state/checkpoint/QueueCodec.java",
-                    "block.bool(true);",
+                    "block.bool(deliveries.paused());",
                     "block.bool(false);"),
+            Mutant.of(
+                    "80",
+                    "an element overtakes the only other one of its ordering key",
+                    NODE + "state/queue/QueueState.java",
+                    "deliveries.ordering().keys().containsKey(record.orderingKey())",
+                    "deliveries.ordering().keys().get(record.orderingKey()).exists(key -> !key.blocked().isEmpty())"),
+            Mutant.of(
+                    "81",
+                    "a deduplication key is forgotten up to a second early",
+                    NODE + "state/queue/DedupKeys.java",
+                    "RESOLUTION_NANOS) + 1) * RESOLUTION_NANOS",
+                    "RESOLUTION_NANOS)) * RESOLUTION_NANOS"),
+            Mutant.of(
+                    "82",
+                    "a lock condition accepts the token of a former holder",
+                    NODE + "state/LockExecution.java",
+                    "return new Result.Flag(held(action.lock(), action.token()) != null);",
+                    "return new Result.Flag(execution.heldLocks().get(action.lock()) != null);"),
+            Mutant.of(
+                    "83",
+                    "a holder adds the margin to its lease",
+                    NODE + "client/lock/LeaseTimer.java",
+                    "leaseNanos - leaseNanos / MARGINS_PER_LEASE",
+                    "leaseNanos + leaseNanos / MARGINS_PER_LEASE"),
             Mutant.of(
                     "49",
                     "half of a batch is skipped if not all offers fit",

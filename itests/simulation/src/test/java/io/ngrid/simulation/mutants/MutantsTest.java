@@ -23,7 +23,7 @@ class MutantsTest {
     @Test
     void preferredSeedsAreWithinRange() {
         assertThat(Mutants.FOUND_BY.values())
-                .allSatisfy(seed -> assertThat(seed).isBetween(1L, SEEDS));
+                .allSatisfy(seed -> assertThat(seed % Detection.BLOCK).isBetween(1L, SEEDS));
     }
 
     @TempDir
