@@ -144,7 +144,7 @@ class QueueAdminTest {
     void listingContinuesPastTheScanLimit() throws IOException, InterruptedException {
         List<String> lines = new ArrayList<>(List.of("{\"queue\":\"sparse\",\"codec\":\"string\"}"));
         lines.addAll(Collections.nCopies(50_001, "{\"queue\":\"sparse\",\"element\":\"\",\"delay\":\"PT1H\"}"));
-        queue("sparse").size(); // an import needs a cluster
+        assertThat(queue("sparse").size()).isZero(); // an import needs a cluster
         ((NodeView) cluster.node(1))
                 .importLines(Files.write(directory.resolve("sparse.jsonl"), lines), false, line -> {});
         queue("sparse").add("last");
@@ -254,7 +254,7 @@ class QueueAdminTest {
                 .queue(
                         QueueSettings.of("strict", "string").with(DeliverySettings.UNSET.withStrict(true)),
                         Codecs.string());
-        queue("parked").size(); // creates it
+        assertThat(queue("parked").size()).isZero(); // creates it
         queue.offerAll(List.of("deleted", "moved", "last"));
         Delivery<String> deleted = receive(queue);
         Future<Delivery<String>> next = block(() -> queue.receive(HOUR, HOUR).orElseThrow());

@@ -23,14 +23,14 @@ final class DeliveryQueries {
                 letters == null ? "" : letters, state.counts(queue), state.oldestNanos(queue), leases(state, queue));
     }
 
-    /** Scans only elements that have a record, and stops at the last one in flight. */
+    /** Scans only in-flight and delayed elements, and stops at the last one in flight. */
     private static List<Answer.Lease> leases(GridState state, QueueState queue) {
         PriorityQueue<Answer.Lease> first = new PriorityQueue<>(
                 Comparator.comparingLong(Answer.Lease::remainingNanos).reversed());
         int left = queue.deliveries().held().inFlight();
-        Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().iterator();
-        while (left > 0 && records.hasNext()) {
-            Node<DeliveryRecord> node = records.next();
+        for (Node<DeliveryRecord> node = queue.deliveries().nextTimed(0);
+                left > 0 && node != null;
+                node = queue.deliveries().nextTimed(node.key + 1)) {
             DeliveryRecord record = node.value;
             if (record.status() == Status.IN_FLIGHT) {
                 left--;

@@ -7,12 +7,14 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
@@ -21,6 +23,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
@@ -90,6 +93,21 @@ class KeyedOffersTest {
         assertThat(delayed.footprint(grid.state).held()).isEqualTo(1);
         grid.run(delayed);
         assertThat(delayed.footprint(grid.state).held()).isZero();
+    }
+
+    @Test
+    void holderIsFoundBehindManyBlockedElements() {
+        for (int i = 0; i < 1_500; i++) {
+            grid.run(ordered("a"));
+        }
+        grid.run(ordered("b"));
+        DeliveryRef failing = receive();
+        receive();
+        grid.run(new DeliveryAction.Nack(failing, LEASE, true, ""));
+        assertThat(OldestHolder.of(queue())).isNotEmpty();
+        assertThat(((Answer.Deliveries) grid.state.query(new Query.Deliveries("q"))).leases())
+                .extracting(Answer.Lease::sequence)
+                .containsExactly(1_501L);
     }
 
     @Test

@@ -200,4 +200,23 @@ public record DeliveryState(
     DeliveryState with(OrderingKeys changed) {
         return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, paused, changed, dedup);
     }
+
+    /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
+    public @Nullable Node<DeliveryRecord> nextTimed(long sequence) {
+        return nextTimed(records.root(), sequence);
+    }
+
+    private static @Nullable Node<DeliveryRecord> nextTimed(@Nullable Node<DeliveryRecord> node, long sequence) {
+        if (node == null || node.aggregate == DeliveryRecord.NO_DEADLINE) {
+            return null;
+        }
+        if (node.key < sequence) {
+            return nextTimed(node.right, sequence);
+        }
+        Node<DeliveryRecord> lower = nextTimed(node.left, sequence);
+        if (lower != null) {
+            return lower;
+        }
+        return node.value.dueTime() != DeliveryRecord.NO_DEADLINE ? node : nextTimed(node.right, sequence);
+    }
 }

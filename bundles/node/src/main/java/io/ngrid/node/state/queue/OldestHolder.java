@@ -2,7 +2,6 @@ package io.ngrid.node.state.queue;
 
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
-import java.util.Iterator;
 
 /** Finds the holder of a queue's oldest in-flight element, cheaply enough for monitoring that polls every second. */
 public final class OldestHolder {
@@ -16,10 +15,11 @@ public final class OldestHolder {
         if (queue.deliveries().held().inFlight() == 0) {
             return "";
         }
-        Iterator<SequenceTree.Node<DeliveryRecord>> records =
-                queue.deliveries().records().from(0);
-        for (int i = 0; i < MAX_SCANNED && records.hasNext(); i++) {
-            DeliveryRecord record = records.next().value;
+        SequenceTree.Node<DeliveryRecord> node = queue.deliveries().nextTimed(0);
+        for (int i = 0;
+                i < MAX_SCANNED && node != null;
+                i++, node = queue.deliveries().nextTimed(node.key + 1)) {
+            DeliveryRecord record = node.value;
             if (record.status() == Status.IN_FLIGHT) {
                 return record.node() == null ? "" : record.node();
             }
