@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import java.util.function.LongBinaryOperator;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -14,18 +13,22 @@ import org.jspecify.annotations.Nullable;
  * values, such as their earliest deadline. Equality is by entries, regardless of shape.
  */
 public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
-    /** An associative aggregate: maps each value to a number and combines the numbers, starting from an identity element. */
-    public record Aggregator<V>(ToLongFunction<V> mapper, LongBinaryOperator combiner, long identity) {
+    /** Maps each value to a number, and takes the sum or the minimum of those numbers. */
+    public record Aggregator<V>(ToLongFunction<V> mapper, boolean sum) {
         public static <V> Aggregator<V> sum(ToLongFunction<V> mapper) {
-            return new Aggregator<>(mapper, Long::sum, 0);
+            return new Aggregator<>(mapper, true);
         }
 
         public static <V> Aggregator<V> min(ToLongFunction<V> mapper) {
-            return new Aggregator<>(mapper, Math::min, Long.MAX_VALUE);
+            return new Aggregator<>(mapper, false);
         }
 
-        private long combine(long left, V value, long right) {
-            return combiner.applyAsLong(combiner.applyAsLong(left, mapper.applyAsLong(value)), right);
+        private long identity() {
+            return sum ? 0 : Long.MAX_VALUE;
+        }
+
+        private long combine(long left, long own, long right) {
+            return sum ? left + own + right : Math.min(left, Math.min(own, right));
         }
     }
 
@@ -105,10 +108,10 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     private Node<V> put(@Nullable Node<V> node, long key, V value) {
         if (node == null) {
-            return node(key, value, null, null);
+            return node(key, value, aggregator.mapper.applyAsLong(value), null, null);
         }
         if (key == node.key) {
-            return node(key, value, node.left, node.right);
+            return node(key, value, aggregator.mapper.applyAsLong(value), node.left, node.right);
         }
         return key < node.key
                 ? balance(node, put(node.left, key, value), node.right)
@@ -158,12 +161,12 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     }
 
     private Node<V> withChildren(Node<V> entry, @Nullable Node<V> left, @Nullable Node<V> right) {
-        return node(entry.key, entry.value, left, right);
+        return node(entry.key, entry.value, entry.own, left, right);
     }
 
-    private Node<V> node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
-        long all = aggregator.combine(aggregate(left), value, aggregate(right));
-        return new Node<>(key, value, left, right, all, 1 + Math.max(height(left), height(right)));
+    private Node<V> node(long key, V value, long own, @Nullable Node<V> left, @Nullable Node<V> right) {
+        long all = aggregator.combine(aggregate(left), own, aggregate(right));
+        return new Node<>(key, value, own, left, right, all, 1 + Math.max(height(left), height(right)));
     }
 
     private static int height(@Nullable Node<?> node) {
@@ -226,9 +229,20 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         public final long aggregate;
         final int height;
 
-        private Node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right, long aggregate, int height) {
+        /** The number of this value alone. Copying a path then reads no values, which would miss the cache. */
+        private final long own;
+
+        private Node(
+                long key,
+                V value,
+                long own,
+                @Nullable Node<V> left,
+                @Nullable Node<V> right,
+                long aggregate,
+                int height) {
             this.key = key;
             this.value = value;
+            this.own = own;
             this.left = left;
             this.right = right;
             this.aggregate = aggregate;

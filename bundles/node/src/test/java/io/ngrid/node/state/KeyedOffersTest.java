@@ -21,11 +21,17 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedKey;
+import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
+import io.ngrid.node.state.checkpoint.StateSummary;
 import io.ngrid.node.state.queue.DeliveryState;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -108,6 +114,22 @@ class KeyedOffersTest {
         assertThat(((Answer.Deliveries) grid.state.query(new Query.Deliveries("q"))).leases())
                 .extracting(Answer.Lease::sequence)
                 .containsExactly(1_501L);
+    }
+
+    @Test
+    void keysSpanningSeveralBlocksRoundTrip() throws IOException {
+        for (int key = 0; key < 2_049; key++) {
+            grid.run(deduplicated(key));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        StateCodec.write(grid.state, new DataOutputStream(bytes));
+        assertThat(StateCodec.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())))
+                        .queue("q"))
+                .isEqualTo(queue());
+        assertThat(StateSummary.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())))
+                        .queues())
+                .extracting(StateSummary.Part::size)
+                .containsExactly(2_049L, 0L);
     }
 
     @Test

@@ -45,9 +45,11 @@ public final class KeysBench {
             for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
                 System.err.println("keys: round " + (round + WARM_UP_ROUNDS + 1) + " of " + (rounds + WARM_UP_ROUNDS));
                 for (String kind : round % 2 == 0 ? List.of("plain", "keys") : List.of("keys", "plain")) {
-                    DistributedQueue<byte[]> queue = cluster.queue(kind);
+                    DistributedQueue<byte[]> queue = cluster.queue(kind + round);
                     double offered = offer(queue, kind.equals("keys"), round);
                     double received = receive(queue);
+                    cluster.deleteQueue(
+                            queue.name()); // or its remembered keys would slow the checkpoints of the next plain round
                     if (round >= 0) {
                         offers.add(kind, offered);
                         receives.add(kind, received);

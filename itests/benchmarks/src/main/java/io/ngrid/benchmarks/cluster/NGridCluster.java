@@ -135,4 +135,8 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
                 .map(applied -> applied.index() + " " + applied.hash())
                 .toList();
     }
+
+    void deleteQueue(String name) {
+        followerNode.deleteQueue(name, true);
+    }
 }

@@ -19,8 +19,10 @@ import io.ngrid.node.state.queue.QueueState;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -30,6 +32,11 @@ import java.util.Map;
  */
 final class QueueCodec {
     private static final Status[] STATUSES = Status.values();
+
+    /** Every checkpoint writes all deduplication keys, so they are packed at a fixed size. */
+    private static final int KEYS_PER_BLOCK = 1_024;
+
+    private static final int KEY_BYTES = 32;
 
     /** Interns node IDs. */
     private final Map<String, String> nodes = new HashMap<>();
@@ -81,12 +88,19 @@ final class QueueCodec {
                         Arrays.stream(sizes.value.sizes).asLongStream().boxed().toList());
             });
         }
-        for (DedupKeys.Entry entry : deliveries.dedup().byAge()) {
-            StateCodec.writeBlock(out, block -> {
-                block.uuid(entry.key());
-                block.varint(entry.sequence());
-                block.varint(deliveries.dedup().logTime(entry));
-            });
+        DedupKeys keys = deliveries.dedup();
+        Iterator<DedupKeys.Entry> entries = keys.byAge().iterator();
+        for (long left = keys.size(); left > 0; left -= KEYS_PER_BLOCK) {
+            ByteBuffer block = ByteBuffer.allocate((int) Math.min(left, KEYS_PER_BLOCK) * KEY_BYTES);
+            while (block.hasRemaining()) {
+                DedupKeys.Entry entry = entries.next();
+                block.putLong(entry.key().getMostSignificantBits())
+                        .putLong(entry.key().getLeastSignificantBits())
+                        .putLong(entry.sequence())
+                        .putLong(keys.logTime(entry));
+            }
+            out.writeInt(block.capacity());
+            out.write(block.array());
         }
     }
 
@@ -135,9 +149,11 @@ final class QueueCodec {
             block.end();
         }
         DedupKeys keys = deliveries.dedup();
-        for (long left = header.keys(); left > 0; left--) {
+        for (long left = header.keys(); left > 0; left -= KEYS_PER_BLOCK) {
             ByteReader block = StateCodec.block(in);
-            keys = keys.with(block.uuid(), block.varint(), block.varint());
+            for (long i = Math.min(left, KEYS_PER_BLOCK); i > 0; i--) {
+                keys = keys.with(block.uuid(), block.fixed(), block.fixed());
+            }
             block.end();
         }
         try {
@@ -168,7 +184,7 @@ final class QueueCodec {
             record.varint();
             size += status(record) == Status.READY ? 0 : 1;
         }
-        for (long left = header.sizes() + header.keys(); left > 0; left--) {
+        for (long left = header.sizes() + (header.keys() + KEYS_PER_BLOCK - 1) / KEYS_PER_BLOCK; left > 0; left--) {
             StateCodec.block(in);
         }
         return new StateSummary.Part(header.queue().settings().name(), size);
