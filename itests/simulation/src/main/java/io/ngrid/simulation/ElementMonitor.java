@@ -92,8 +92,12 @@ final class ElementMonitor {
         } else if (result instanceof Result.Flag flag && flag.value()) {
             if (action instanceof DeliveryAction.Settling settling) {
                 long sequence = settling.delivery().sequence();
+                boolean leaves = !(action
+                        instanceof DeliveryAction.Nack); // the proxy returns the elements of an abandoned receive
                 monitor.require(
-                        model.alive.remove(sequence), "[Q23]", () -> action + " settled an element that is gone");
+                        leaves ? model.alive.remove(sequence) : model.alive.contains(sequence),
+                        "[Q23]",
+                        () -> action + " settled an element that is gone");
                 if (action instanceof DeliveryAction.Reject) {
                     model.dead.add(sequence);
                 }

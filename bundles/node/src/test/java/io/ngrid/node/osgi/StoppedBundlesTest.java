@@ -24,7 +24,11 @@ import org.osgi.framework.BundleReference;
 
 class StoppedBundlesTest {
     private static final class BundleLoader extends ClassLoader implements BundleReference {
-        private final Bundle bundle = implement(Bundle.class, (proxy, equals, args) -> proxy == args[0]);
+        private final Bundle bundle = implement(Bundle.class, (proxy, method, args) -> switch (method.getName()) {
+            case "getSymbolicName" -> "application";
+            case "getBundleId" -> 1L;
+            default -> proxy == args[0];
+        });
 
         BundleLoader() {
             super(StoppedBundlesTest.class.getClassLoader());

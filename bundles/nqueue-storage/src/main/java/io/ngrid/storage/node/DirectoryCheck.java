@@ -43,6 +43,11 @@ public final class DirectoryCheck {
     /** Marks a node that was forced to continue without its quorum [M7]. */
     private static final String RECOVERED = "recovered";
 
+    /** The node bundle replaces this file at any time through the temporary one, and checks it when it reads it. */
+    private static final String EVENTS = "events";
+
+    private static final String EVENTS_TEMPORARY = "events.tmp";
+
     private interface CheckStep {
         void run() throws IOException;
     }
@@ -344,7 +349,7 @@ public final class DirectoryCheck {
         } else if (path.equals(RECOVERED)) {
             ok(path, "record of recoveries", 0, size(path), "");
         } else if (!seen.contains(path)
-                && !path.equals(NodeStorage.LOCK)
+                && !List.of(NodeStorage.LOCK, EVENTS, EVENTS_TEMPORARY).contains(path)
                 && !DIRECTORIES.matcher(path).matches()) {
             boolean deleted = isDeletedAtStart(path);
             add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NOTE_DELETED_LATER : NOTE_IGNORED);
