@@ -118,7 +118,7 @@ class AdministrationTest {
         assertThat(cluster.getNodes())
                 .containsExactly(
                         "node-1: LEADER; fsync p99 1.0 ms; disk fine, 30.0 GiB free; certificate expires 2099-03-01T12:00:01Z",
-                        "node-2: FOLLOWER; fsync p99 400.0 ms; ack p99 400.0 ms; lag 1; disk fine, 30.0 GiB free; certificate expires 2099-03-01T12:00:00Z");
+                        "node-2: FOLLOWER; fsync p99 400.0 ms; ack p99 400.0 ms; lag 1; disk slow, 30.0 GiB free; certificate expires 2099-03-01T12:00:00Z");
         assertThat(cluster.getNodeData())
                 .extracting(info -> info.acks().p99Micros())
                 .containsExactly(0L, 400_000L);
