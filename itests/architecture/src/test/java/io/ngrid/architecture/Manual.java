@@ -55,7 +55,7 @@ final class Manual {
             Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                    boolean skip = name(directory).matches("(.*/)?(target|\\.[^/]+)");
+                    boolean skip = name(directory).matches("(.*/)?(target|node_modules|\\.[^/]+)");
                     return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
 

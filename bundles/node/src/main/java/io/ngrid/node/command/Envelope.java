@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Envelope(@Nullable String orderingKey, Map<String, String> headers, int payloadOffset) {
     /** The envelope of a body that is not wrapped. */
-    public static final Envelope NONE = new Envelope(null, Map.of(), 0);
+    public static final Envelope NONE = new Envelope(null, Collections.emptyMap(), 0);
 
     /** Random bytes, except that the first cannot start UTF-8 text. */
     private static final byte[] MAGIC = HexFormat.of().parseHex("f84e9c1d6b27e3a5508fd2c47a39b60e");
@@ -41,7 +41,7 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
 
     /** The body of an element without options. */
     public static byte[] plain(byte[] payload) {
-        return wrap(payload, null, Map.of());
+        return wrap(payload, null, Collections.emptyMap());
     }
 
     /** Reads the envelope of a body. A malformed one counts as payload. */
