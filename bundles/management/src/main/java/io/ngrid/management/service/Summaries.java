@@ -48,9 +48,7 @@ final class Summaries {
         }
         for (NodeStatus.PeerView peer : status.peers()) {
             NodeReport report = current.get(peer.node().value());
-            String state = !peer.connected()
-                    ? UNREACHABLE
-                    : report == null ? "CONNECTED" : report.state().name();
+            String state = !peer.connected() ? UNREACHABLE : report == null ? "CONNECTED" : state(report, status);
             long lag = Math.max(peer.lagEntries(), report == null ? -1 : report.lagEntries());
             nodes.put(
                     peer.node(),
@@ -87,7 +85,8 @@ final class Summaries {
                         acks));
         List<NodeSummary> all = List.copyOf(nodes.values());
         return all.stream()
-                .map(node -> node.disk() == DiskHealth.FINE && NodeFindings.isSlow(node, all, NodeSummary::fsyncs)
+                .map(node -> (node.disk() == DiskHealth.FINE || node.disk() == DiskHealth.UNKNOWN)
+                                && NodeFindings.isSlow(node, all, NodeSummary::fsyncs)
                         ? withSlowDisk(node)
                         : node)
                 .toList();
@@ -115,6 +114,15 @@ final class Summaries {
                 node.diskTotalBytes(),
                 node.certificateExpiryMillis(),
                 node.consumers());
+    }
+
+    /** A report can be a second old, which would show two leaders after a transfer. */
+    private static String state(NodeReport report, NodeStatus status) {
+        NodeId leader = status.leader();
+        if (leader == null || (report.state() != NodeState.LEADER && report.state() != NodeState.FOLLOWER)) {
+            return report.state().name();
+        }
+        return (leader.value().equals(report.node()) ? NodeState.LEADER : NodeState.FOLLOWER).name();
     }
 
     /** The part of a summary that is known without a report. */

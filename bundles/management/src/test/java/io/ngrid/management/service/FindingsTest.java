@@ -9,6 +9,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.Latency;
@@ -116,6 +117,27 @@ class FindingsTest {
     }
 
     @Test
+    void staleReportOfAFormerLeaderShowsNoSecondLeader() {
+        NodeReport stale = new NodeReport(
+                "node-2",
+                900,
+                NodeState.LEADER,
+                "",
+                Latency.NONE,
+                Latency.NONE,
+                Latency.NONE,
+                Map.of(),
+                0,
+                -1,
+                -1,
+                0,
+                List.of());
+        assertThat(Summaries.nodes(status(), List.of(stale)))
+                .extracting(NodeSummary::state)
+                .containsExactly("LEADER", "FOLLOWER", "CONNECTED");
+    }
+
+    @Test
     void countsFindingsBeyondTheLimit() {
         IntStream.range(0, 1_000).forEach(i -> queue("q" + i, 0, 1, 0, false));
         assertThat(findings())
@@ -168,6 +190,17 @@ class FindingsTest {
     }
 
     private List<Finding> findings() {
+        NodeStatus status = status();
+        List<NodeReport> all = List.copyOf(reports.values());
+        return Findings.of(
+                status,
+                Summaries.nodes(status, all),
+                Summaries.queues(status, Summaries.consumers(status, all)),
+                List.of(),
+                NOW);
+    }
+
+    private NodeStatus status() {
         boolean leads = state == NodeState.LEADER;
         List<NodeStatus.PeerView> peers = VOTERS.stream()
                 .skip(1)
@@ -189,7 +222,7 @@ class FindingsTest {
                         0,
                         false))
                 .toList();
-        NodeStatus status = new NodeStatus(
+        return new NodeStatus(
                 VOTERS.get(0),
                 "",
                 "ngrid",
@@ -210,12 +243,5 @@ class FindingsTest {
                 peers,
                 queues,
                 List.of());
-        List<NodeReport> all = List.copyOf(reports.values());
-        return Findings.of(
-                status,
-                Summaries.nodes(status, all),
-                Summaries.queues(status, Summaries.consumers(status, all)),
-                List.of(),
-                NOW);
     }
 }
