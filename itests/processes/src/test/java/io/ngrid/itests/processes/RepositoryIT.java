@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -82,6 +83,9 @@ class RepositoryIT {
         assertThat(sibling(jar(artifact), "-javadoc.jar")).exists();
     }
 
+    /** Karaf's shell is built on these, so whatever refreshes them refreshes its commands anyway. */
+    private static final Set<String> KARAF_SHELL = Set.of("org.jline.utils", "org.apache.felix.service.command");
+
     /** A library that is imported or exported lets NGrid and other features refresh each other. */
     @ParameterizedTest
     @MethodSource("bundles")
@@ -89,8 +93,10 @@ class RepositoryIT {
         try (JarFile file = new JarFile(jar(artifact).toFile())) {
             Attributes headers = file.getManifest().getMainAttributes();
             assertThat(new Parameters(headers.getValue("Import-Package")).keySet())
-                    .allMatch(name -> name.matches("(io\\.ngrid|java|javax|jdk|sun|org\\.osgi|org\\.slf4j"
-                            + "|org\\.apache\\.karaf|com\\.esotericsoftware\\.kryo)\\b.*"));
+                    .allMatch(name -> name.matches(
+                                    "(io\\.ngrid|java|javax|jdk|sun|org\\.w3c\\.dom|org\\.xml\\.sax|org\\.osgi|org\\.slf4j"
+                                            + "|org\\.apache\\.karaf|com\\.esotericsoftware\\.kryo)\\b.*")
+                            || (artifact.equals("ngrid-shell") && KARAF_SHELL.contains(name)));
             new Parameters(headers.getValue("Export-Package"))
                     .forEach((name, attributes) -> assertThat(
                                     name.matches("(io\\.ngrid|com\\.esotericsoftware\\.kryo)\\b.*")
