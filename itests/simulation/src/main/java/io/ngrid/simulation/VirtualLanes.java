@@ -178,7 +178,12 @@ final class VirtualLanes implements Lanes {
         private void fail(Throwable e) {
             if (!crashed) {
                 failures.accept(role, e);
-                failed.accept(e);
+                try {
+                    failed.accept(e);
+                } catch (SimulatedDisk.PowerCut cut) {
+                    // The handler of a shortage closes files, so a planned power cut can hit it. The node has crashed
+                    // by now.
+                }
             }
         }
     }
