@@ -10,7 +10,7 @@ import java.time.Duration;
  *     {@value #MAX_CONCURRENCY}
  * @param prefetch the number of additional elements buffered locally; 0 to {@value #MAX_PREFETCH}. Prefetching saves a
  *     fast listener the round trip to the cluster, but buffered elements are unavailable to other consumers, even idle
- *     ones
+ *     ones. As many acknowledgements may be in flight while the listener continues; a crash repeats their work
  * @param lease the time after which the elements of a crashed process are redelivered; {@link #MIN_LEASE} to
  *     {@link Delivery#MAX_LEASE}. A running consumer extends its leases automatically
  * @param handlingMax the maximum processing time for one element; at least {@code lease}. When it is exceeded, the

@@ -6,12 +6,14 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.consumer.PipelinedDelivery;
 import io.ngrid.api.consumer.TimedDelivery;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A delivery that survives a restart of the node that received it. The lease belongs to the cluster, so the next node
@@ -19,21 +21,26 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param <E> the type of the element
  */
-final class RebindingDelivery<E> implements Delivery<E>, TimedDelivery {
+final class RebindingDelivery<E> implements Delivery<E>, TimedDelivery, PipelinedDelivery {
     private final Delivery<E> received;
-    private final Delivery<E> proxy;
+    private final NGridNode receivedBy;
+    private final CallTarget queue;
+    private final CurrentNode nodes;
 
-    RebindingDelivery(Delivery<E> received, CallTarget queue, CurrentNode nodes) {
+    RebindingDelivery(Delivery<E> received, NGridNode receivedBy, CallTarget queue, CurrentNode nodes) {
         this.received = received;
-        this.proxy = proxy(new DeliveryTarget<>(received, queue), nodes);
+        this.receivedBy = receivedBy;
+        this.queue = queue;
+        this.nodes = nodes;
     }
 
+    /** Created per call, because most deliveries need it once or never. */
     @SuppressWarnings("unchecked")
-    private static <E> Delivery<E> proxy(CallTarget delivery, CurrentNode nodes) {
+    private Delivery<E> proxy() {
         return (Delivery<E>) Proxy.newProxyInstance(
                 Delivery.class.getClassLoader(),
                 new Class<?>[] {Delivery.class},
-                new RetryingInvocationHandler(delivery, nodes));
+                new RetryingInvocationHandler(new DeliveryTarget<>(received, queue), nodes));
     }
 
     /** Rebinds the delivery to a given node. */
@@ -92,47 +99,60 @@ final class RebindingDelivery<E> implements Delivery<E>, TimedDelivery {
 
     @Override
     public void ack() {
-        proxy.ack();
+        proxy().ack();
+    }
+
+    /** Only the node that received it can start the acknowledgement. If that node then closes, the worker calls {@link #ack}. */
+    @Override
+    public @Nullable PendingAck startAck(boolean beforeReceive) {
+        return nodes.get() == receivedBy && received instanceof PipelinedDelivery pipelined
+                ? pipelined.startAck(beforeReceive)
+                : null;
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return received instanceof PipelinedDelivery pipelined && pipelined.hasBacklog();
     }
 
     @Override
     public void nack(Duration delay, String reason) {
-        proxy.nack(delay, reason);
+        proxy().nack(delay, reason);
     }
 
     @Override
     public void release(Duration delay) {
-        proxy.release(delay);
+        proxy().release(delay);
     }
 
     @Override
     public AtomicResult ackWith(AtomicPart... others) {
-        return proxy.ackWith(others);
+        return proxy().ackWith(others);
     }
 
     @Override
     public void extend(Duration lease) {
-        proxy.extend(lease);
+        proxy().extend(lease);
     }
 
     @Override
     public void reject(String reason) {
-        proxy.reject(reason);
+        proxy().reject(reason);
     }
 
     @Override
     public CompletableFuture<Void> ackAsync() {
-        return proxy.ackAsync();
+        return proxy().ackAsync();
     }
 
     @Override
     public CompletableFuture<Void> extendAsync(Duration lease) {
-        return proxy.extendAsync(lease);
+        return proxy().extendAsync(lease);
     }
 
     @Override
     public CompletableFuture<Void> releaseAsync() {
-        return proxy.releaseAsync();
+        return proxy().releaseAsync();
     }
 
     @Override

@@ -199,7 +199,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
     @SuppressWarnings("unchecked")
     private @Nullable Object wrapResult(@Nullable Object result, NGridNode node, @Nullable Object[] args) {
         if (!(result instanceof MapSubscription first)) {
-            return wrapResult(result);
+            return wrapDeliveries(result, node);
         }
         MapListener<Object, Object> listener = (MapListener<Object, Object>) Objects.requireNonNull(args[0]);
         MapSubscription subscription = new RebindingSubscription(first, node, target, nodes, listener, subscriptions);
@@ -221,13 +221,13 @@ final class RetryingInvocationHandler implements InvocationHandler {
     }
 
     /** Wraps deliveries so that they survive node restarts too. */
-    private @Nullable Object wrapResult(@Nullable Object result) {
+    private @Nullable Object wrapDeliveries(@Nullable Object result, NGridNode node) {
         if (result instanceof Optional<?> optional) {
-            return optional.map(this::wrapResult);
+            return optional.map(value -> wrapDeliveries(value, node));
         } else if (result instanceof Delivery<?> delivery) {
-            return new RebindingDelivery<>(delivery, target, nodes);
+            return new RebindingDelivery<>(delivery, node, target, nodes);
         } else if (result instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Delivery<?>) {
-            return list.stream().map(this::wrapResult).toList();
+            return list.stream().map(value -> wrapDeliveries(value, node)).toList();
         }
         return result;
     }

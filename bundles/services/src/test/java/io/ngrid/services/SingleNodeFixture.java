@@ -13,17 +13,31 @@ import java.nio.file.Path;
 
 /** A real single-node cluster that provides its queues and maps both directly and as service proxies. */
 final class SingleNodeFixture implements AutoCloseable {
-    private final NGridNode node;
+    private final Path directory;
     private final CurrentNode nodes = new CurrentNode();
+    private NGridNode node;
 
     SingleNodeFixture(Path directory) {
-        node = NGridNodes.start(Timeouts.config()
+        this.directory = directory;
+        node = start(directory, nodes);
+    }
+
+    private static NGridNode start(Path directory, CurrentNode nodes) {
+        NGridNode node = NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(0)
                 .dataDirectory(directory)
                 .durability(Durability.OS)
                 .build());
         nodes.bind(node, Timeouts.HANG);
+        return node;
+    }
+
+    /** Restarts the node without draining the workers of the services. */
+    void replaceNode() {
+        nodes.unbind(node);
+        node.close();
+        node = start(directory, nodes);
     }
 
     NGridNode node() {

@@ -16,6 +16,8 @@ final class ConsumerThread {
         CLOSE
     }
 
+    private static final Object RECEIVE = "call=receive";
+
     private final Thread thread;
     private final @Nullable ClassLoader loader;
     private @Nullable Object call;
@@ -53,10 +55,14 @@ final class ConsumerThread {
      * Begins a call and clears any thread state left by the previous one. {@code subject} identifies the call in the
      * log.
      */
-    synchronized void enter(Object subject) {
+    private void enter(Object subject) {
         Thread.interrupted();
         thread.setContextClassLoader(loader);
         call = subject;
+    }
+
+    synchronized void enterReceive() {
+        enter(RECEIVE);
     }
 
     /** Begins a call that is timed from the start, because it consists entirely of application code. */
@@ -81,22 +87,36 @@ final class ConsumerThread {
      * stack distinguishes a hung codec from an empty queue or an unavailable cluster.
      */
     synchronized void sampleDecoding(long nowNanos) {
-        boolean decoding = call != null
-                && Arrays.stream(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("decode"));
+        if (!RECEIVE.equals(call)) {
+            return;
+        }
+        boolean decoding = Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("decode"));
         if (decoding && !timed) {
             startNanos = nowNanos;
         }
         timed = decoding;
     }
 
-    /** Interrupts the current call if it has run longer than {@code limit}; see {@link #abort}. */
-    synchronized @Nullable Aborted abortIfOverdue(Duration limit, long nowNanos) {
+    /** Interrupts the current call if it has run longer than the limit for its kind; see {@link #abort}. */
+    synchronized @Nullable Aborted abortIfOverdue(Duration listenerLimit, Duration codecLimit, long nowNanos) {
+        Duration limit = RECEIVE.equals(call) ? codecLimit : listenerLimit;
         return timed && nowNanos - startNanos > limit.toNanos() ? abort(Abort.TIMEOUT) : null;
     }
 
     /** An interrupted call and its stack trace just before the interrupt. */
-    record Aborted(Object subject, Throwable stack) {}
+    record Aborted(Object subject, Throwable stack) {
+        boolean isReceive() {
+            return RECEIVE.equals(subject);
+        }
+    }
+
+    /** Interrupts the current call if it is a receive. */
+    synchronized void abortReceive() {
+        if (RECEIVE.equals(call)) {
+            abort(Abort.CLOSE);
+        }
+    }
 
     /** Interrupts the current call. Returns null if there is none or it has already been interrupted. */
     synchronized @Nullable Aborted abort(Abort reason) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The {@link QueueConsumer} implementation. Each listener is served by one receiver thread, one thread that extends
- * leases and supervises the others, and {@code concurrency} worker threads.
+ * leases and supervises the others, and {@code concurrency} worker threads. With prefetch, one more thread waits for acknowledgements.
  *
  * @param <E> the type of the elements
  */
@@ -43,6 +43,7 @@ public final class Consumption<E> implements QueueConsumer {
     private final CloseTimeouts timeouts;
     private final PrefetchBuffer<HeldDelivery<E>> buffer;
     private final LeaseKeeper<E> leases;
+    private final Acknowledger<E> acknowledger;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch stopRetrying = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -65,14 +66,17 @@ public final class Consumption<E> implements QueueConsumer {
         DeliverySettler settlement = new DeliverySettler(this.queue, outageLog, stopRetrying);
         FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
         QueueOrder order = new QueueOrder(queue);
+        Receiver<E> receiver = new Receiver<>(queue, settings, buffer, leases, order, outageLog, closing);
+        this.acknowledger = new Acknowledger<>(settings.prefetch(), leases, settlement);
         this.supervisor = new Supervisor<>(
                 this.queue,
                 listener.getClass(),
                 settings,
                 buffer,
                 leases,
-                new Worker<>(settings, buffer, leases, order, settlement, failures, listener),
-                new Receiver<>(queue, settings, buffer, leases, order, outageLog, closing));
+                new Worker<>(settings, buffer, leases, order, settlement, acknowledger, receiver, failures, listener),
+                receiver,
+                acknowledger);
     }
 
     /**
@@ -178,6 +182,7 @@ public final class Consumption<E> implements QueueConsumer {
             for (ConsumerThread worker : consumer.supervisor.workers()) {
                 worker.awaitIdle(consumer.graceEndNanos);
             }
+            consumer.acknowledger.awaitIdle(consumer.graceEndNanos);
         }
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
@@ -185,6 +190,7 @@ public final class Consumption<E> implements QueueConsumer {
             for (ConsumerThread receiver : consumer.supervisor.receivers()) {
                 receiver.awaitIdle(end);
             }
+            consumer.acknowledger.awaitIdle(end);
             consumer.awaitReleases(end);
         }
     }
@@ -234,6 +240,7 @@ public final class Consumption<E> implements QueueConsumer {
         closingThread = currentThread();
         closing.countDown();
         buffer.close();
+        acknowledger.close();
         supervisor.stop();
         return true;
     }

@@ -4,6 +4,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.api.consumer.PipelinedDelivery.PendingAck;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -27,12 +28,21 @@ final class DeliverySettler {
         this.stopRetrying = stopRetrying;
     }
 
-    /** Runs {@code call} until it has a definite result. */
-    void settle(HeldDelivery<?> held, String action, Runnable call) {
+    /** Waits for an acknowledgement, and repeats it until it has a definite result. */
+    void acknowledge(HeldDelivery<?> held, PendingAck started) {
+        settle(held, "acknowledge", started::await, held.delivery()::ack);
+    }
+
+    /** Runs {@code call}, which returns the element to the queue, until it has a definite result. */
+    void giveBack(HeldDelivery<?> held, Runnable call) {
+        settle(held, "give back", call, call);
+    }
+
+    private void settle(HeldDelivery<?> held, String action, Runnable first, Runnable retry) {
         boolean maybeExecuted = false;
         for (int failures = 1; ; failures++) {
             try {
-                call.run();
+                (failures == 1 ? first : retry).run();
                 outageLog.recovered();
                 return;
             } catch (StaleDeliveryException e) {

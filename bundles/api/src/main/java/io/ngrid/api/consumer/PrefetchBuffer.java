@@ -43,7 +43,7 @@ final class PrefetchBuffer<T> {
 
     /** Adds elements. Returns false if the buffer is closed, suspended or paused; the caller then still owns them. */
     synchronized boolean add(List<T> elements) {
-        if (closed || suspended || paused) {
+        if (!isAccepting()) {
             return false;
         }
         buffered.addAll(elements);
@@ -63,6 +63,10 @@ final class PrefetchBuffer<T> {
         } finally {
             idleWorkers--;
         }
+    }
+
+    synchronized boolean isAccepting() {
+        return !closed && !suspended && !paused;
     }
 
     synchronized boolean isEmpty() {

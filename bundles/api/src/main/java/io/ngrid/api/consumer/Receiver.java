@@ -3,12 +3,16 @@ package io.ngrid.api.consumer;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Receives elements into the prefetch buffer on demand. */
+/** Receives elements on demand: into the prefetch buffer, or for a worker that has just finished one. */
 record Receiver<E>(
         DistributedQueue<E> queue,
         ConsumerSettings settings,
@@ -17,6 +21,7 @@ record Receiver<E>(
         QueueOrder order,
         OutageLog outageLog,
         CountDownLatch closing) {
+    private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
     private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
 
     void run(ConsumerThread thread) {
@@ -33,7 +38,7 @@ record Receiver<E>(
                 }
                 thread.setBusy(true);
                 try {
-                    receive(thread, wanted);
+                    fillBuffer(thread, wanted);
                 } finally {
                     thread.setBusy(false);
                 }
@@ -48,14 +53,39 @@ record Receiver<E>(
         }
     }
 
-    private void receive(ConsumerThread thread, int wanted) throws InterruptedException {
+    private void fillBuffer(ConsumerThread thread, int wanted) throws InterruptedException {
+        List<HeldDelivery<E>> held = receive(thread, wanted, RECEIVE_TIMEOUT);
+        if (!buffer.add(held)) {
+            leases.release(held);
+        }
+    }
+
+    /**
+     * Receives an element for the current worker thread, which saves two thread switches. Returns null if none is ready
+     * or the call fails. The worker then turns to the buffer, and the receiver thread reports a lasting failure.
+     */
+    @Nullable
+    HeldDelivery<E> receiveReady(ConsumerThread thread) {
+        try {
+            List<HeldDelivery<E>> held = receive(thread, 1, Duration.ZERO);
+            if (!held.isEmpty() && buffer.isAccepting()) {
+                return held.get(0);
+            }
+            leases.release(held);
+        } catch (InterruptedException | RuntimeException | Error e) {
+            LOG.debug("queue={}: cannot receive together with an acknowledgement", queue.name(), Printable.trace(e));
+        }
+        return null;
+    }
+
+    /** Returns the elements that the consumer may keep, with their leases tracked, and releases the others. */
+    private List<HeldDelivery<E>> receive(ConsumerThread thread, int wanted, Duration wait)
+            throws InterruptedException {
         List<Delivery<E>> received;
         boolean aborted;
-        thread.enter("call=receive");
-        try { // a pause or close before enter() found no call to interrupt
-            received = buffer.isStopped()
-                    ? List.of()
-                    : queue.receive(order.limit(wanted), RECEIVE_TIMEOUT, settings.lease());
+        thread.enterReceive();
+        try { // a pause or close before enterReceive() found no call to interrupt
+            received = buffer.isStopped() ? List.of() : queue.receive(order.limit(wanted), wait, settings.lease());
         } finally {
             aborted = thread.exit() != ConsumerThread.Abort.NONE;
         }
@@ -65,9 +95,9 @@ record Receiver<E>(
                 .toList();
         leases.add(held);
         int usable = aborted ? 0 : order.usable(held.size(), wanted);
-        int kept = buffer.add(held.subList(0, usable)) ? usable : 0;
-        if (kept < held.size()) {
-            leases.release(held.subList(kept, held.size()));
+        if (usable < held.size()) {
+            leases.release(held.subList(usable, held.size()));
         }
+        return held.subList(0, usable);
     }
 }

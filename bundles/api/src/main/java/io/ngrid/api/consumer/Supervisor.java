@@ -1,7 +1,6 @@
 package io.ngrid.api.consumer;
 
 import io.ngrid.api.ConsumerSettings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -10,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Owns the threads of a consumer. Interrupts calls that time out, and replaces threads that ignore the interrupt. The
- * thread count is bounded by {@code concurrency} workers, one receiver and {@link ConsumerSettings#MAX_HUNG_THREADS}
+ * thread count is bounded by {@code concurrency} workers, one receiver, one acknowledger and {@link ConsumerSettings#MAX_HUNG_THREADS}
  * additional threads.
  */
 final class Supervisor<E> {
@@ -23,6 +22,8 @@ final class Supervisor<E> {
     private final LeaseKeeper<E> leases;
     private final Worker<E> worker;
     private final Receiver<E> receiver;
+    private final Acknowledger<E> acknowledger;
+    private final List<ConsumerThread> acknowledgers = new ArrayList<>();
     private final List<ConsumerThread> workers = new ArrayList<>();
     private final List<ConsumerThread> receivers = new ArrayList<>();
     private long workersStarted;
@@ -35,7 +36,8 @@ final class Supervisor<E> {
             PrefetchBuffer<HeldDelivery<E>> buffer,
             LeaseKeeper<E> leases,
             Worker<E> worker,
-            Receiver<E> receiver) {
+            Receiver<E> receiver,
+            Acknowledger<E> acknowledger) {
         this.queue = queue;
         this.listener = listener;
         this.settings = settings;
@@ -43,6 +45,7 @@ final class Supervisor<E> {
         this.leases = leases;
         this.worker = worker;
         this.receiver = receiver;
+        this.acknowledger = acknowledger;
     }
 
     /** Checks all threads and starts missing ones. An interrupted call has until the next check to return. */
@@ -54,12 +57,14 @@ final class Supervisor<E> {
 
     /** Returns whether prefetched elements should be released to other consumers. */
     private synchronized boolean checkThreads(long nowNanos) {
-        receivers.forEach(thread -> thread.sampleDecoding(nowNanos));
-        checkCalls(receivers, settings.lease(), "its codec has exceeded the lease", nowNanos);
-        boolean interrupted =
-                checkCalls(workers, settings.handlingMax(), "its listener has exceeded handling.max", nowNanos);
+        checkCalls(receivers, nowNanos);
+        boolean interrupted = checkCalls(workers, nowNanos);
         if (stopped) {
             return false;
+        }
+        acknowledgers.removeIf(thread -> !thread.thread().isAlive());
+        if (acknowledgers.isEmpty() && settings.prefetch() > 0) {
+            acknowledgers.add(start("ack", thread -> acknowledger.run()));
         }
         if (updateSuspension()) {
             return true;
@@ -73,7 +78,7 @@ final class Supervisor<E> {
         return interrupted;
     }
 
-    private boolean checkCalls(List<ConsumerThread> threads, Duration limit, String problem, long nowNanos) {
+    private boolean checkCalls(List<ConsumerThread> threads, long nowNanos) {
         threads.removeIf(thread -> !thread.thread().isAlive());
         boolean interrupted = false;
         for (ConsumerThread thread : threads) {
@@ -84,7 +89,8 @@ final class Supervisor<E> {
                         listener.getName(),
                         thread.thread().getName());
             }
-            ConsumerThread.Aborted call = thread.abortIfOverdue(limit, nowNanos);
+            thread.sampleDecoding(nowNanos);
+            ConsumerThread.Aborted call = thread.abortIfOverdue(settings.handlingMax(), settings.lease(), nowNanos);
             if (call != null) {
                 interrupted = true;
                 LOG.warn(
@@ -92,8 +98,10 @@ final class Supervisor<E> {
                         queue,
                         call.subject(),
                         listener.getName(),
-                        limit,
-                        problem,
+                        call.isReceive() ? settings.lease() : settings.handlingMax(),
+                        call.isReceive()
+                                ? "its codec has exceeded the lease"
+                                : "its listener has exceeded handling.max",
                         call.stack());
             }
         }
@@ -129,14 +137,14 @@ final class Supervisor<E> {
         return started;
     }
 
-    /** Stops starting threads and interrupts the current receive. */
+    /** Stops starting threads and interrupts the current receives. */
     synchronized void stop() {
         stopped = true;
         interruptReceive();
     }
 
     synchronized void interruptReceive() {
-        receivers.forEach(thread -> thread.abort(ConsumerThread.Abort.CLOSE));
+        threads().forEach(ConsumerThread::abortReceive);
     }
 
     synchronized List<ConsumerThread> workers() {
@@ -150,6 +158,7 @@ final class Supervisor<E> {
     synchronized List<ConsumerThread> threads() {
         List<ConsumerThread> all = new ArrayList<>(workers);
         all.addAll(receivers);
+        all.addAll(acknowledgers);
         return all;
     }
 }

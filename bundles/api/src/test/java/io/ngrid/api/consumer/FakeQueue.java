@@ -10,8 +10,10 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * An in-memory queue that supports deliveries. It has no clock: leases and delays expire only when a test expires them.
@@ -23,6 +25,8 @@ public final class FakeQueue {
     private final TreeMap<Long, Integer> attempts = new TreeMap<>();
     private final List<String> log = new ArrayList<>();
     private final List<RuntimeException> injectedFailures = new ArrayList<>();
+    private final List<Runnable> acksInFlight = new ArrayList<>();
+    private boolean delayingAcks;
     private boolean conflicting;
     private long lastSequence;
     private long receipts;
@@ -57,6 +61,22 @@ public final class FakeQueue {
     /** Makes the consumer's next call throw the given exception. */
     public synchronized void failNext(RuntimeException error) {
         injectedFailures.add(error);
+    }
+
+    /** Keeps pipelined acknowledgements in flight until {@link #completeAcks}. */
+    public synchronized void delayAcks() {
+        delayingAcks = true;
+    }
+
+    public synchronized int acksInFlight() {
+        return acksInFlight.size();
+    }
+
+    /** Executes the acknowledgements in flight, and later ones at once. */
+    public synchronized void completeAcks() {
+        delayingAcks = false;
+        acksInFlight.forEach(Runnable::run);
+        acksInFlight.clear();
     }
 
     public synchronized void allowAtomicOperations(boolean allowed) {
@@ -117,7 +137,7 @@ public final class FakeQueue {
         }
     }
 
-    private final class FakeDelivery implements Delivery<String> {
+    private final class FakeDelivery implements Delivery<String>, PipelinedDelivery {
         private final long sequence;
         private final long receipt;
         private final int attempt;
@@ -159,6 +179,29 @@ public final class FakeQueue {
                 log.add("ack " + element);
                 FakeQueue.this.notifyAll();
             }
+        }
+
+        @Override
+        public boolean hasBacklog() {
+            return !ready().isEmpty();
+        }
+
+        @Override
+        public PendingAck startAck(boolean beforeReceive) {
+            CompletableFuture<CompletableFuture<Void>> outcome = new CompletableFuture<>();
+            synchronized (FakeQueue.this) {
+                acksInFlight.add(() -> outcome.complete(ackAsync()));
+                if (!delayingAcks) {
+                    completeAcks();
+                }
+            }
+            return () -> {
+                try {
+                    outcome.join().join();
+                } catch (CompletionException e) {
+                    throw (RuntimeException) Objects.requireNonNull(e.getCause());
+                }
+            };
         }
 
         @Override

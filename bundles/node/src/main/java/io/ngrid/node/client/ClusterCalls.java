@@ -22,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,6 +195,22 @@ public final class ClusterCalls {
     /** A blocking write that does not create its queue or map first. */
     public static WriteResult write(GridClient client, Action action, long nanos) {
         return call(client, action.bytes(), remaining -> client.write(action, remaining), nanos);
+    }
+
+    /**
+     * Sends a write that does not create its queue or map first.
+     *
+     * @param withNext see {@link GridClient#writeWithNext}
+     * @return blocks for the result like {@link #write}, on any thread
+     */
+    public static Supplier<WriteResult> startWrite(GridClient client, Action action, long nanos, boolean withNext) {
+        Operation<WriteResult, WriteResult> operation = blocking(
+                client,
+                action.bytes(),
+                nanos,
+                remaining -> withNext ? client.writeWithNext(action, remaining) : client.write(action, remaining));
+        operation.send(null);
+        return () -> awaitUninterruptibly(operation, nanos);
     }
 
     /** A blocking read that does not create its queue or map first. */

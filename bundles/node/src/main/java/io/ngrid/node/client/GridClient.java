@@ -37,6 +37,9 @@ public interface GridClient {
      */
     CompletableFuture<WriteResult> write(Action action, long timeoutNanos);
 
+    /** Like {@link #write}, but the operation waits briefly for the next call of this thread, to share its message. */
+    CompletableFuture<WriteResult> writeWithNext(Action action, long timeoutNanos);
+
     /**
      * A poll that waits for an element [S5].
      *

@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.PipelinedDelivery;
 import io.ngrid.api.consumer.TimedDelivery;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.ClusterCalls;
@@ -14,18 +15,21 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
+import io.ngrid.node.state.GridState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An element that a caller of this node has received under a lease. */
-final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery {
+final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery, PipelinedDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDelivery.class);
 
     private final GridClient client;
@@ -89,6 +93,28 @@ final class ClusterDelivery<E> implements Delivery<E>, TimedDelivery {
     public void ack() {
         handling.end(System.nanoTime(), true);
         requireValid(write(new DeliveryAction.Ack(id)));
+    }
+
+    @Override
+    public PendingAck startAck(boolean beforeReceive) {
+        handling.end(System.nanoTime(), true);
+        Supplier<GridClient.WriteResult> response =
+                ClusterCalls.startWrite(client, new DeliveryAction.Ack(id), timeoutNanos, beforeReceive);
+        return () -> requireValid(wasValid(response.get()));
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        GridState state = client.state();
+        if (state == null) {
+            return false;
+        }
+        long ready = state.readyCount(id.queue());
+        // Until this node has applied the receive, it counts this element as ready.
+        return ready > 1
+                || (ready == 1
+                        && state.hasElements(new Result.Received(
+                                id.created(), id.receipt(), List.of(id.sequence()), List.of((long) attempt))));
     }
 
     @Override

@@ -5,6 +5,9 @@ package io.ngrid.node.client.session;
  * held, first until they complete and then until their threads have called again. One message, one entry and one fsync
  * then serve all threads, instead of two alternating halves. A call of any other thread is sent immediately, together
  * with all held calls. Event loop only.
+ *
+ * <p>A call that {@linkplain PendingCall#joinsNext joins the next one} counts as a part of that call, and is held until
+ * it arrives.
  */
 final class CallBatcher {
     /** With this many calls, every message is well filled without waiting. */
@@ -55,6 +58,9 @@ final class CallBatcher {
     /** Whether the queued calls may be sent. Stays set until the queue has been emptied. */
     private boolean released;
 
+    /** Whether all queued calls wait for the next call of their thread. */
+    private boolean incomplete;
+
     private long holdStartNanos;
     private long cooldownEndNanos;
     private long holdEndNanos;
@@ -76,6 +82,12 @@ final class CallBatcher {
      * @param first whether no other call is queued
      */
     void onSubmitted(PendingCall<?> call, boolean first, long now) {
+        lastActivityNanos = now;
+        incomplete = call.joinsNext && (first || incomplete);
+        if (call.joinsNext) {
+            released &= !first;
+            return;
+        }
         Caller caller = caller(call);
         long longPause = 2 * latencyNanos;
         boolean returns = caller.calls++ == 0 && caller.called;
@@ -88,7 +100,6 @@ final class CallBatcher {
             caller.round = -1;
             expected--;
         }
-        lastActivityNanos = now;
     }
 
     /** Releases the queued calls immediately. */
@@ -97,6 +108,9 @@ final class CallBatcher {
     }
 
     void onCompleted(PendingCall<?> call, long now) {
+        if (call.joinsNext) {
+            return;
+        }
         Caller caller = caller(call);
         caller.calls--;
         caller.completedNanos = now;
@@ -127,9 +141,11 @@ final class CallBatcher {
         if (!holding) {
             holdStartNanos = now;
         }
-        boolean awaitsResponses = inFlight > 0 && now - cooldownEndNanos >= 0;
+        boolean awaitsResponses = !incomplete && inFlight > 0 && now - cooldownEndNanos >= 0;
         long maxHoldNanos = Math.max(MIN_HOLD_NANOS, Math.min(2 * latencyNanos, MAX_HOLD_NANOS));
-        if (awaitsResponses) {
+        if (incomplete) {
+            holdEndNanos = holdStartNanos + MIN_HOLD_NANOS;
+        } else if (awaitsResponses) {
             holdEndNanos = holdStartNanos + maxHoldNanos;
         } else {
             holdEndNanos = expected > 0 ? lastActivityNanos + GAP_NANOS : now;

@@ -145,6 +145,13 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
+    public CompletableFuture<WriteResult> writeWithNext(Action action, long timeoutNanos) {
+        PendingWrite write = new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner);
+        write.joinsNext = true;
+        return submit(write, false);
+    }
+
+    @Override
     public CompletableFuture<WriteResult> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos) {
         return submitWaiting(poll, waitNanos, timeoutNanos);
     }

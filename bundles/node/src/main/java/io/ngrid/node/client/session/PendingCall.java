@@ -44,6 +44,9 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
     /** Whether completing it only unblocks a thread. Set by that thread, possibly after the call has completed. */
     volatile boolean awaited;
 
+    /** Whether it should be sent together with the next call of its thread. Set before it is submitted. */
+    boolean joinsNext;
+
     /** Submission order. Set once, by the proxy. */
     long id;
     /**

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs workers on real threads, at the first feature level that supports them. Leases and retry delays expire only when
@@ -188,7 +187,7 @@ class WorkersTest {
             }
         });
         awaitDone(List.of("1"));
-        await().until(() -> threads() == 2L * limit + 2);
+        await().until(() -> threads() == 2L * limit + 3);
         assertThat(consumer.isSuspended()).isFalse();
 
         queue.offer("hangs");
@@ -196,12 +195,12 @@ class WorkersTest {
         queue.offer("2");
         await().until(() -> grid.waiters("jobs") == 0 && counts().ready() == 1);
         assertThat(done).containsExactly("1");
-        assertThat(threads()).isEqualTo(2L * limit + 2);
+        assertThat(threads()).isEqualTo(2L * limit + 3);
 
         gate.complete(true);
         awaitDone(List.of("1", "2"));
         assertThat(consumer.isSuspended()).isFalse();
-        await().until(() -> threads() == limit + 2);
+        await().until(() -> threads() == limit + 3);
     }
 
     @Test
@@ -216,8 +215,8 @@ class WorkersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void hungCodecNeitherStopsWorkerNorRejectsElement(boolean interruptible) {
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void hungCodecNeitherStopsWorkerNorRejectsElement(boolean interruptible, boolean afterAck) {
         Codec<String> codec = new Codec<>() {
             @Override
             public String name() {
@@ -239,6 +238,9 @@ class WorkersTest {
                 }
             }
         };
+        if (afterAck) { // the worker thread then receives, and decodes, the next element
+            queue.offer("0");
+        }
         queue.offerAll(List.of("hangs", "1"));
         consumers.add(QueueConsumer.start(
                 new ClusterQueue<>(
@@ -248,8 +250,11 @@ class WorkersTest {
                         grid.timeoutNanos,
                         (worker, listener) -> {},
                         Application.UNTRACKED),
-                SHORT_LIMITS,
+                ConsumerSettings.DEFAULT.withLease(SECOND),
                 done::add));
+        await().until(() -> done.contains("1"));
+        assertThat(done.remove("0")).isEqualTo(afterAck);
+        assertThat(counts().acked()).isGreaterThanOrEqualTo(afterAck ? 1 : 0);
         awaitDone(List.of("1"));
         gate.complete(true);
         if (interruptible) {

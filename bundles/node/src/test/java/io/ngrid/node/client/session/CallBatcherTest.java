@@ -69,6 +69,37 @@ class CallBatcherTest {
     }
 
     @Test
+    void callThatJoinsTheNextIsSentWithIt() {
+        var unused = script.offerWithNextBy(9);
+        script.advanceNanos(CallBatcher.GAP_NANOS);
+        assertThat(sent()).isEmpty();
+        offer(9);
+        assertThat(sent()).containsExactly(by(9), by(9));
+    }
+
+    @Test
+    void callThatJoinsTheNextIsSentAloneIfNoneFollows() {
+        var unused = script.offerWithNextBy(9);
+        script.advanceMillis(1);
+        assertThat(sent()).containsExactly(by(9));
+    }
+
+    @Test
+    void joinedCallsOfBusyThreadsShareOneBatch() {
+        for (int round = 0; round < 20; round++) {
+            for (int thread = 1; thread <= 3; thread++) {
+                var unused = script.offerWithNextBy(thread);
+                assertThat(sent()).isEmpty();
+                offer(thread);
+            }
+            assertThat(sent()).containsExactly(by(1), by(1), by(2), by(2), by(3), by(3));
+            script.advanceNanos(LATENCY);
+            answer(6);
+            script.advanceNanos(PAUSE);
+        }
+    }
+
+    @Test
     void waitsBrieflyAndOnlyOnceForLateThread() {
         offer(1, 2);
         script.advanceNanos(CallBatcher.GAP_NANOS - 1);

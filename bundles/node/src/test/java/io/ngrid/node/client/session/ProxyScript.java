@@ -61,6 +61,12 @@ final class ProxyScript implements ClientProxy.Out {
         return submit(new PendingWrite(offerOf("by " + thread), now, 0, TIMEOUT * MILLI, () -> thread));
     }
 
+    PendingWrite offerWithNextBy(int thread) {
+        PendingWrite write = new PendingWrite(offerOf("by " + thread), now, 0, TIMEOUT * MILLI, () -> thread);
+        write.joinsNext = true;
+        return submit(write);
+    }
+
     PendingWrite poll() {
         return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, 0, TIMEOUT * MILLI, NO_OWNER));
     }

@@ -1,0 +1,82 @@
+package io.ngrid.api.consumer;
+
+import io.ngrid.api.consumer.PipelinedDelivery.PendingAck;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for acknowledgements and retries them on its own thread, so that the workers can continue with prefetched
+ * elements. The number that it takes over is limited, because a crash repeats their work.
+ */
+final class Acknowledger<E> {
+    private record Entry<E>(HeldDelivery<E> held, PendingAck ack) {}
+
+    private final int capacity;
+    private final LeaseKeeper<E> leases;
+    private final DeliverySettler settler;
+
+    /** An entry stays here until its acknowledgement has a definite result. */
+    private final ArrayDeque<Entry<E>> pending = new ArrayDeque<>();
+
+    private boolean closed;
+
+    Acknowledger(int capacity, LeaseKeeper<E> leases, DeliverySettler settler) {
+        this.capacity = capacity;
+        this.leases = leases;
+        this.settler = settler;
+    }
+
+    /** Takes over a delivery and its lease. Returns false if it is full or closed; the caller then still owns them. */
+    synchronized boolean offer(HeldDelivery<E> held, PendingAck ack) {
+        if (closed || pending.size() >= capacity) {
+            return false;
+        }
+        pending.add(new Entry<>(held, ack));
+        if (pending.size() == 1) {
+            notifyAll();
+        }
+        return true;
+    }
+
+    void run() {
+        for (Entry<E> entry = awaitFirst(); entry != null; entry = awaitFirst()) {
+            try {
+                settler.acknowledge(entry.held(), entry.ack());
+            } finally {
+                leases.remove(entry.held());
+                removeFirst();
+            }
+        }
+    }
+
+    private synchronized @Nullable Entry<E> awaitFirst() {
+        while (!closed && pending.isEmpty()) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                // only close ends the loop
+            }
+        }
+        return pending.peek();
+    }
+
+    private synchronized void removeFirst() {
+        pending.remove();
+        if (pending.isEmpty()) {
+            notifyAll();
+        }
+    }
+
+    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
+        while (!pending.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        }
+    }
+
+    /** Lets {@link #run} return once the pending acknowledgements have a result. */
+    synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+}

@@ -1,0 +1,85 @@
+package io.ngrid.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.testkit.Timeouts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Workers on a real node, directly and through a service. */
+class WorkerPipeliningTest {
+    private static final List<String> ELEMENTS =
+            IntStream.range(0, 300).mapToObj(Integer::toString).toList();
+
+    @TempDir
+    Path directory;
+
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+
+    /** The index of a new log entry, which is the version of the value that it puts. */
+    private static long nextIndex(SingleNodeFixture grid) {
+        grid.map("marks").put("mark", "");
+        return grid.map("marks").getVersioned("mark").version();
+    }
+
+    private void awaitAllHandled() {
+        await().atMost(Timeouts.HANG).until(() -> handled.size() >= ELEMENTS.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void acknowledgementSharesALogEntryWithTheNextReceive(boolean service) {
+        try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
+            DistributedQueue<String> queue = service ? grid.queueService("jobs") : grid.queue("jobs");
+            queue.offerAll(ELEMENTS);
+            long first = nextIndex(grid);
+            QueueConsumer consumer = QueueConsumer.start(queue, ConsumerSettings.DEFAULT, handled::add);
+            awaitAllHandled();
+            consumer.close();
+
+            // Separate calls need two entries per element. The margin is for a worker that is descheduled between them.
+            assertThat(nextIndex(grid) - first).isLessThan(ELEMENTS.size() * 3L / 2);
+            assertThat(handled).isEqualTo(ELEMENTS);
+            grid.node().deleteQueue("jobs", false); // fails while an element is in flight
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void noElementIsRepeatedWhenTheNodeIsReplaced(int prefetch) {
+        try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
+            DistributedQueue<String> queue = grid.queueService("jobs");
+            queue.offerAll(ELEMENTS);
+            CompletableFuture<Boolean> replaced = new CompletableFuture<>();
+            ConsumerSettings settings = ConsumerSettings.DEFAULT
+                    .withPrefetch(prefetch)
+                    .withLease(Duration.ofHours(1))
+                    .withShutdownGrace(Timeouts.HANG);
+            QueueConsumer consumer = QueueConsumer.start(queue, settings, element -> {
+                handled.add(element);
+                if (element.equals("100")) {
+                    replaced.get();
+                }
+            });
+            await().atMost(Timeouts.HANG).until(() -> handled.contains("100"));
+            grid.replaceNode();
+            replaced.complete(true);
+            awaitAllHandled();
+            consumer.close();
+
+            assertThat(handled).isEqualTo(ELEMENTS);
+            grid.node().deleteQueue("jobs", false);
+        }
+    }
+}
