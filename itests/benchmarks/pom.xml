@@ -23,6 +23,7 @@
     <xchart.version>3.8.8</xchart.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <hazelcast.version>5.7.0</hazelcast.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
     <!-- Required by Chronicle Queue on JDK 17. -->
     <ngrid.test.jvmOptions>-Xmx1g --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=jdk.unsupported/sun.misc=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.io=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</ngrid.test.jvmOptions>
   </properties>
@@ -72,6 +73,16 @@
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Lays out Karaf containers. -->
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-demo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.core</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
@@ -129,6 +140,11 @@
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
       <version>${hazelcast.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>${amqp-client.version}</version>
     </dependency>
     <dependency>
       <groupId>org.knowm.xchart</groupId>

@@ -7,6 +7,7 @@ import io.ngrid.benchmarks.cluster.KeysBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.peers.Contenders;
+import io.ngrid.benchmarks.sustained.SustainedBench;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,12 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class Bench {
     private static final String USAGE = """
             usage: bench storage|cluster [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
+                   bench cluster --sustained [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
                    bench failover [--kills N] [--out DIR]
                    bench keys [--quick] [--out DIR]
               storage      compare the local queue with other stores
               cluster      compare a three-node cluster with other products, and measure how it scales
               failover     measure how long callers wait after the leader is killed
               keys         compare offers and receives that use deduplication and ordering keys with plain ones
+              --sustained  a process per node and long rounds: workers, large elements, backlogs, Karaf and network delay,
+                           compared with RabbitMQ (Debian's rabbitmq-server) and a bare log. Rounds take 10000 ms
+                           (3000 with --quick)
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);
                            may be repeated
@@ -64,6 +69,10 @@ public final class Bench {
         long round = number(option(remaining, "--round"));
         int kills = (int) number(option(remaining, "--kills"));
         String command = String.join(" ", arguments);
+        if (remaining.size() == 2 && remaining.containsAll(List.of("cluster", "--sustained"))) {
+            sustained(only, quick, round, out, command);
+            return;
+        }
         if (remaining.equals(List.of("cluster"))) {
             cluster(only, quick, round, out, command);
             return;
@@ -100,6 +109,18 @@ public final class Bench {
         if (!selection.growths().isEmpty()) {
             new GrowthBench(selection.growths(), pace, out).run(command);
         }
+    }
+
+    private static void sustained(List<String> only, boolean quick, long round, Path out, String command)
+            throws Exception {
+        Pace defaults = quick ? SustainedBench.QUICK : SustainedBench.FULL;
+        SustainedBench bench;
+        try {
+            bench = new SustainedBench(only, round == 0 ? defaults : defaults.withRound(round), out);
+        } catch (IllegalArgumentException e) {
+            throw usageError("bench: " + e.getMessage());
+        }
+        bench.run(command);
     }
 
     /** Prints a message and exits. Callers throw the result only to tell the compiler that this does not return. */

@@ -1,6 +1,7 @@
 package io.ngrid.benchmarks.cluster;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,13 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A child JVM that executes commands through {@link CommandLoop}. It exits when its standard input closes, so it never
  * outlives this JVM.
  */
-final class ChildJvm implements AutoCloseable {
+public final class ChildJvm implements AutoCloseable {
     private static final long EXIT_TIMEOUT_SECONDS = 30;
 
     /** The module access that the competitors need. */
@@ -40,10 +42,22 @@ final class ChildJvm implements AutoCloseable {
      * @param directory directory for its error log
      * @param arguments its arguments; the first also serves as its name in messages
      */
-    ChildJvm(Class<?> main, List<String> options, Path directory, String... arguments) throws IOException {
+    public ChildJvm(Class<?> main, List<String> options, Path directory, String... arguments) throws IOException {
+        this(arguments[0], java(main, options, List.of(), arguments), directory);
+    }
+
+    /** Starts any command that runs a {@link CommandLoop}. */
+    public ChildJvm(String name, ProcessBuilder command, Path directory) throws IOException {
         Files.createDirectories(directory);
-        this.name = arguments[0];
+        this.name = name;
         this.errors = directory.resolve("errors.txt");
+        this.process = command.redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
+                .start();
+        this.replies = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** The command for a JVM with this JVM's class path, preceded by {@code jars}. */
+    public static ProcessBuilder java(Class<?> main, List<String> options, List<Path> jars, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPENS);
@@ -51,26 +65,29 @@ final class ChildJvm implements AutoCloseable {
         command.addAll(List.of(
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
                 "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", "")),
+                jars.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining())
+                        + System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", "")),
                 main.getName()));
         command.addAll(List.of(arguments));
-        this.process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
-                .start();
-        this.replies = process.inputReader(StandardCharsets.UTF_8);
+        return new ProcessBuilder(command);
     }
 
-    /** Waits until the process accepts commands. */
-    ChildJvm awaitReady() {
-        String reply = read("start");
-        if (!reply.equals(CommandLoop.READY)) {
-            throw new IllegalStateException(name + " printed '" + reply + "' at startup; see " + errors);
-        }
+    /** Waits until the process accepts commands. Skips what the JVM prints first, such as the start of a recording. */
+    public ChildJvm awaitReady() {
+        String line;
+        do {
+            line = read("start");
+        } while (!line.equals(CommandLoop.READY));
         return this;
     }
 
+    /** The process, for its resource usage. */
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     /** Sends a command and waits for its one-line reply. */
-    String ask(String request) {
+    public String ask(String request) {
         try {
             process.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();

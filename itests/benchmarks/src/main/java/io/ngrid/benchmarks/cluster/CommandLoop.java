@@ -1,6 +1,8 @@
 package io.ngrid.benchmarks.cluster;
 
 import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -13,18 +15,19 @@ import java.util.concurrent.TimeUnit;
  * The child side of a {@link ChildJvm}: reads one command per line from standard input, and writes one reply line for
  * each.
  */
-final class CommandLoop {
+public final class CommandLoop {
     static final String READY = "ready";
 
     private static final String END = "";
     private static final long EXIT_TIMEOUT_SECONDS = 20;
 
-    private final PrintStream out = System.out;
+    private final PrintStream out =
+            new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final BlockingQueue<String> commands = new LinkedBlockingQueue<>();
 
     /** Executes a command and returns the reply. */
     @FunctionalInterface
-    interface Handler {
+    public interface Handler {
         String handle(String[] command) throws Exception;
     }
 
@@ -32,7 +35,7 @@ final class CommandLoop {
      * Redirects all other output to standard error, and makes the process exit if this thread fails, whatever other
      * threads are running.
      */
-    CommandLoop() {
+    public CommandLoop() {
         System.setOut(System.err);
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
@@ -62,7 +65,7 @@ final class CommandLoop {
     }
 
     /** Reports readiness, and executes commands until the input closes. */
-    void run(Handler handler) throws Exception {
+    public void run(Handler handler) throws Exception {
         out.println(READY);
         for (String command = commands.take(); !command.equals(END); command = commands.take()) {
             out.println(handler.handle(command.split(" ")));

@@ -7,7 +7,7 @@ package io.ngrid.benchmarks.cluster;
  * @param roundMillis duration of a round
  * @param warmMillis maximum warm-up per product before each row, which ends early once the JIT compiler is mostly idle.
  *     An initial warm-up over all rows may take three times as long.
- * @param largest the largest size in the growth benchmark
+ * @param largest the largest size in the growth benchmark, or the length of the backlog in the sustained one
  */
 public record Pace(int rounds, long roundMillis, long warmMillis, int largest) {
     /** A few minutes per row. */

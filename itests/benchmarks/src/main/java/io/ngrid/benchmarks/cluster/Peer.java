@@ -1,7 +1,11 @@
 package io.ngrid.benchmarks.cluster;
 
 import io.ngrid.api.Durability;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The products and configurations under test. */
 public enum Peer {
@@ -17,6 +21,8 @@ public enum Peer {
     NGRID_OS(
             "NGrid with durability = os",
             (directory, ports) -> NGridCluster.with(directory, ports, all -> all.durability(Durability.OS))),
+    /** Like {@link #NGRID}, with the jars of that release. */
+    NGRID_EA0598A1("release ea0598a1", NGridCluster::new),
     /** Acknowledges once two of three nodes have synced their log. */
     JGROUPS_RAFT("JGroups-RAFT, fsync", JGroupsCluster::new),
     /** Acknowledges once a write is on the primary's disk and in the backup's memory. */
@@ -25,6 +31,8 @@ public enum Peer {
     BARE("bare log", BareCluster::new),
     /** Uses no disk: a write is in the memory of two of the three nodes. */
     HAZELCAST("Hazelcast, in memory", HazelcastCluster::new);
+
+    private static final Path RELEASE_JARS = Path.of("itests/processes/src/test/resources/level-5-ea0598a1/jars");
 
     @FunctionalInterface
     interface Starter {
@@ -44,7 +52,20 @@ public enum Peer {
         return starter.start(directory, ports);
     }
 
-    /** Whether this is a non-default NGrid configuration, which is measured only if selected by name. */
+    /** The jars that take precedence over the build's classes. */
+    List<Path> jars() throws IOException {
+        if (this != NGRID_EA0598A1) {
+            return List.of();
+        }
+        if (!Files.isDirectory(RELEASE_JARS)) {
+            throw new IllegalStateException(RELEASE_JARS + " is missing; run the benchmark in the repository's root");
+        }
+        try (Stream<Path> jars = Files.list(RELEASE_JARS)) {
+            return jars.sorted().toList();
+        }
+    }
+
+    /** Whether this is another configuration or release of NGrid, which is measured only if selected by name. */
     boolean isVariant() {
         return this != NGRID && name().startsWith(NGRID.name());
     }

@@ -24,12 +24,13 @@ public final class PeerProcess implements AutoCloseable {
 
     /** Starts the process. Call {@link #awaitReady} before using it. */
     PeerProcess(Peer peer, Path directory) throws IOException {
-        this.child = new ChildJvm(
+        ProcessBuilder command = ChildJvm.java(
                 PeerProcess.class,
                 List.of("-Xms2g", "-Xmx2g"),
-                directory,
+                peer.jars(),
                 peer.name(),
                 directory.toAbsolutePath().toString());
+        this.child = new ChildJvm(peer.name(), command, directory);
     }
 
     void awaitReady() {

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Prints progress messages with the elapsed time. */
-final class Progress {
+public final class Progress {
     private final Instant start = Instant.now();
 
-    void report(String message) {
+    /** Prints a message. */
+    public void report(String message) {
         System.err.printf("[%4d s] %s%n", Duration.between(start, Instant.now()).toSeconds(), message);
     }
 }

@@ -53,7 +53,8 @@ public record Selection(List<Peer> peers, List<Workload> works, List<Growth> gro
         return Arrays.stream(all).filter(isNamed(only)).toList();
     }
 
-    private static Predicate<Object> isNamed(List<String> only) {
+    /** Matches whatever has one of the texts in its name, ignoring case. */
+    public static Predicate<Object> isNamed(List<String> only) {
         return candidate -> only.stream()
                 .anyMatch(
                         text -> candidate.toString().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));

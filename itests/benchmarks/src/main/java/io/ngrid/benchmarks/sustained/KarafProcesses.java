@@ -1,0 +1,46 @@
+package io.ngrid.benchmarks.sustained;
+
+import io.ngrid.benchmarks.cluster.ChildJvm;
+import io.ngrid.benchmarks.sustained.node.ApplicationBundle;
+import io.ngrid.demo.KarafInstance;
+import io.ngrid.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Three containers of the Karaf distribution, with the JVM options of the plain Java nodes. */
+final class KarafProcesses extends NGridProcesses {
+    private static final Path HOME = Path.of(System.getProperty("ngrid.bench.karaf", "karaf-assembly/target/assembly"))
+            .toAbsolutePath();
+
+    KarafProcesses(Path directory) {
+        super(directory, HEAP_MIB, new Network(false));
+    }
+
+    static void requireInstalled() {
+        if (!Files.isExecutable(HOME.resolve("bin/karaf"))) {
+            throw new IllegalArgumentException("the OSGi rows need the Karaf distribution, which is not in " + HOME
+                    + "; build it with ./mvnw package -DskipTests -pl karaf-assembly -am");
+        }
+    }
+
+    @Override
+    void startNode(String id, List<String> options, String host, int port, String peers) throws IOException {
+        int[] ports = Ports.free(3);
+        Path base = directory().resolve(id);
+        KarafInstance karaf = new KarafInstance(HOME, base, id, ports[0], ports[1], ports[2]);
+        karaf.edit("io.ngrid.node.cfg", Map.of("node.id", id, "host", host, "port", "" + port, "peers", peers));
+        karaf.edit("io.ngrid.queue-" + QUEUE + ".cfg", Map.of("name", QUEUE, "codec", "bytes"));
+        ApplicationBundle.write(base.resolve("deploy/bench.jar"), QUEUE);
+        ProcessBuilder command = karaf.script("karaf", "server");
+        command.environment()
+                .putAll(Map.of(
+                        "KARAF_EXEC", "exec",
+                        "CHECK_ROOT_INSTANCE_RUNNING", "false",
+                        "KARAF_OPTS", "-Dkaraf.instances=data/instances",
+                        "EXTRA_JAVA_OPTS", String.join(" ", options)));
+        jvms().add(new ChildJvm("Karaf " + id, command, base));
+    }
+}

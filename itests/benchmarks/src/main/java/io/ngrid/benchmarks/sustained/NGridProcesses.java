@@ -1,0 +1,94 @@
+package io.ngrid.benchmarks.sustained;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.benchmarks.cluster.ChildJvm;
+import io.ngrid.benchmarks.sustained.node.Command;
+import io.ngrid.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** NGrid with default settings, and the application in a follower's process. */
+class NGridProcesses extends Nodes {
+    /** What the nodes report once the highest ID leads, after which leadership is not transferred. */
+    private static final List<String> STEADY = Collections.nCopies(COUNT, Network.name(COUNT - 1));
+
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
+
+    private final int heapMib;
+    private final Network network;
+
+    NGridProcesses(Path directory, int heapMib, Network network) {
+        super(directory);
+        this.heapMib = heapMib;
+        this.network = network;
+    }
+
+    @Override
+    final void start() throws IOException {
+        int[] ports = Ports.free(COUNT);
+        network.open(ports);
+        String peers = IntStream.range(0, COUNT)
+                .mapToObj(number -> host(number) + ":" + ports[number])
+                .collect(Collectors.joining(","));
+        for (int number = 0; number < COUNT; number++) {
+            String id = Network.name(number);
+            List<String> options = options(id, heapMib);
+            if (network.isDelayed()) {
+                Path hosts = Files.writeString(directory().resolve(id + ".hosts"), network.hosts(number));
+                options.add("-Djdk.net.hosts.file=" + hosts);
+            }
+            startNode(id, options, host(number), ports[number], peers);
+        }
+        await("the nodes in " + directory() + " have started")
+                .atMost(START_TIMEOUT)
+                .untilAsserted(() -> jvms().forEach(ChildJvm::awaitReady));
+        await("all nodes follow the highest ID")
+                .atMost(START_TIMEOUT)
+                .until(() -> askAll(Command.LEADER), STEADY::equals);
+    }
+
+    private String host(int number) {
+        return network.isDelayed() ? Network.name(number) : Network.DIRECT;
+    }
+
+    void startNode(String id, List<String> options, String host, int port, String peers) throws IOException {
+        startJvm(id, options, "ngrid", id, directory().resolve(id).resolve("data"), host, port, peers);
+    }
+
+    @Override
+    final void checkRound() {
+        List<String> leaders = askAll(Command.LEADER);
+        if (!leaders.equals(STEADY)) {
+            throw new IllegalStateException("the nodes in " + directory() + " report " + leaders + " as their leader");
+        }
+    }
+
+    /** Polls, because nodes publish their status shortly after they apply the last entry. */
+    @Override
+    final void verify() {
+        await("NGrid's nodes have the same state")
+                .atMost(CATCH_UP_TIMEOUT)
+                .until(
+                        () -> askAll(Command.STATE),
+                        states -> states.stream().distinct().count() == 1);
+        network.verify();
+    }
+
+    @Override
+    final double checkpoints() {
+        return Long.parseLong(jvms().get(COUNT - 1).ask(Command.CHECKPOINTS.name()));
+    }
+
+    @Override
+    public final void close() throws IOException {
+        super.close();
+        network.close();
+    }
+}

@@ -1,0 +1,117 @@
+package io.ngrid.benchmarks.sustained;
+
+import io.ngrid.benchmarks.cluster.ChildJvm;
+import io.ngrid.benchmarks.sustained.node.Command;
+import io.ngrid.benchmarks.sustained.node.NodeMain;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The processes of one system. The first JVM runs the application. */
+abstract class Nodes implements AutoCloseable {
+    static final int COUNT = 3;
+    static final String QUEUE = "bench";
+    static final int HEAP_MIB = 1_024;
+    static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+
+    private final Path directory;
+    private final List<ChildJvm> jvms = new ArrayList<>();
+
+    Nodes(Path directory) {
+        this.directory = directory.toAbsolutePath();
+    }
+
+    /** Starts the processes, and returns once the application can make calls. Close this object even if it fails. */
+    abstract void start() throws Exception;
+
+    /** Fails if a round could have measured something other than a healthy cluster with the intended leader. */
+    void checkRound() {}
+
+    /** The final check, which may take longer. */
+    void verify() throws Exception {}
+
+    /** The number of checkpoints so far, or NaN if the system does not report them. */
+    double checkpoints() {
+        return Double.NaN;
+    }
+
+    /** What the report should say about this system. */
+    List<String> notes() {
+        return List.of();
+    }
+
+    final Path directory() {
+        return directory;
+    }
+
+    final List<ChildJvm> jvms() {
+        return jvms;
+    }
+
+    /** The JVM options. In {@code NGRID_JVM}, {@code %p} stands for the name of the system and process. */
+    final List<String> options(String process, int heapMib) {
+        String extra = System.getenv().getOrDefault("NGRID_JVM", "");
+        return Stream.concat(
+                        Stream.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"),
+                        Arrays.stream(extra.replace("%p", directory.getFileName() + "-" + process)
+                                .split("\\s+")))
+                .filter(option -> !option.isEmpty())
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** Starts a {@link NodeMain}. */
+    final void startJvm(String process, List<String> options, Object... arguments) throws IOException {
+        String[] words = Arrays.stream(arguments).map(Object::toString).toArray(String[]::new);
+        jvms.add(new ChildJvm(NodeMain.class, options, directory.resolve(process), words));
+    }
+
+    /** Sends a command to the application. */
+    final String ask(Command command, Object... arguments) {
+        return jvms.get(0)
+                .ask(Stream.concat(Stream.of(command), Arrays.stream(arguments))
+                        .map(Object::toString)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    final List<String> askAll(Command command) {
+        return jvms.stream().map(jvm -> jvm.ask(command.name())).toList();
+    }
+
+    final long compiledMillis() {
+        return askAll(Command.COMPILED).stream().mapToLong(Long::parseLong).sum();
+    }
+
+    Stream<ProcessHandle> processes() {
+        return jvms.stream().map(ChildJvm::handle);
+    }
+
+    /** Processor time of all processes so far. */
+    final long cpuNanos() {
+        return processes()
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
+    }
+
+    /** The bytes that the JVMs have read from the disk rather than from the page cache. */
+    final long diskReads() throws IOException {
+        long bytes = 0;
+        for (ChildJvm jvm : jvms) {
+            for (String line : Files.readAllLines(Path.of("/proc", jvm.handle().pid() + "", "io"))) {
+                bytes += line.startsWith("read_bytes: ") ? Long.parseLong(line.substring(line.indexOf(' ') + 1)) : 0;
+            }
+        }
+        return bytes;
+    }
+
+    @Override
+    public void close() throws IOException {
+        jvms.forEach(ChildJvm::close);
+    }
+}

@@ -1,0 +1,27 @@
+package io.ngrid.benchmarks.sustained;
+
+import io.ngrid.benchmarks.sustained.node.Outcome;
+
+/**
+ * One round of one contender. The resources cover the whole load, including its unmeasured start.
+ *
+ * @param outcome what the application saw
+ * @param wallNanos the duration of the load
+ * @param cpuNanos processor time of the measured system
+ * @param otherCpuNanos processor time of the idle systems and of this JVM, which runs the relay
+ * @param checkpoints checkpoints on NGrid's leader, or NaN for other systems
+ * @param diskReads bytes that were not read from the page cache
+ */
+record Sample(Outcome outcome, long wallNanos, long cpuNanos, long otherCpuNanos, double checkpoints, long diskReads) {
+    static final Sample NONE = new Sample(Outcome.NONE, 0, 0, 0, 0, 0);
+
+    Sample plus(Sample other) {
+        return new Sample(
+                outcome.plus(other.outcome),
+                wallNanos + other.wallNanos,
+                cpuNanos + other.cpuNanos,
+                otherCpuNanos + other.otherCpuNanos,
+                checkpoints + other.checkpoints,
+                diskReads + other.diskReads);
+    }
+}

@@ -1,0 +1,153 @@
+package io.ngrid.benchmarks.sustained;
+
+import io.ngrid.benchmarks.Bench;
+import io.ngrid.benchmarks.Table;
+import io.ngrid.benchmarks.Workspace;
+import io.ngrid.benchmarks.cluster.Pace;
+import io.ngrid.benchmarks.cluster.Progress;
+import io.ngrid.benchmarks.cluster.Selection;
+import io.ngrid.benchmarks.sustained.Row.Contender;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Measures the {@link Row}s in interleaved rounds. */
+public final class SustainedBench {
+    /** Ten times the small heap, in elements of 1 KiB. */
+    private static final int BACKLOG = 10 * Setup.SMALL_HEAP_MIB * 1_024;
+
+    /** About half an hour. */
+    public static final Pace FULL = new Pace(5, 10_000, 60_000, BACKLOG);
+
+    /** About six minutes. */
+    public static final Pace QUICK = new Pace(3, 3_000, 15_000, BACKLOG);
+
+    private static final long WARM_UP_ROUND_MILLIS = 1_500;
+
+    /** A cluster counts as warm once its JVMs together spend less than this share of the time compiling. */
+    private static final double WARM_SHARE = 0.15;
+
+    /** Elements per second in the latency row if RabbitMQ, whose throughput otherwise sets the rate, is omitted. */
+    private static final long DEFAULT_FIXED_RATE = 5_000;
+
+    private final List<Row> rows;
+    private final Pace pace;
+    private final Path out;
+    private final Progress progress = new Progress();
+    private final SustainedReport report = new SustainedReport();
+    private long fixedRate = DEFAULT_FIXED_RATE;
+
+    /**
+     * Selects the rows and systems that match, and always NGrid.
+     *
+     * @param only substrings of names, or empty for everything
+     * @param pace how long to measure
+     * @param out directory for results and temporary node data
+     * @throws IllegalArgumentException if a substring matches nothing, or a selected system is not installed
+     */
+    public SustainedBench(List<String> only, Pace pace, Path out) {
+        List<String> systems =
+                Arrays.stream(Setup.values()).map(Setup::system).distinct().toList();
+        List<?> names = Stream.concat(systems.stream(), Row.ALL.stream()).toList();
+        for (String text : only) {
+            if (names.stream().noneMatch(Selection.isNamed(List.of(text)))) {
+                throw new IllegalArgumentException("nothing matches '" + text + "'; available:\n  "
+                        + String.join(
+                                "\n  ", names.stream().map(Object::toString).toList()));
+            }
+        }
+        List<String> peers = namedOrAll(systems, only);
+        Predicate<Setup> selected =
+                setup -> setup.system().equals(Setup.NGRID.system()) || peers.contains(setup.system());
+        this.rows = namedOrAll(Row.ALL, only).stream()
+                .map(row -> row.with(selected))
+                .toList();
+        this.pace = pace;
+        this.out = out;
+        rows.forEach(row -> row.setups().forEach(Setup::requireInstalled));
+    }
+
+    private static <T> List<T> namedOrAll(List<T> all, List<String> only) {
+        List<T> named = all.stream().filter(Selection.isNamed(only)).toList();
+        return named.isEmpty() ? all : named;
+    }
+
+    /**
+     * Runs the benchmark, and writes the tables, a plot and a CSV file. After a failure, the nodes' files remain.
+     *
+     * @param command the command-line arguments, for the report
+     * @throws Exception if any system fails, loses or repeats an element, or changes its leader
+     */
+    public void run(String command) throws Exception {
+        Path data = Workspace.empty(out.resolve("sustained"));
+        try (Clusters clusters = new Clusters(data, progress)) {
+            for (Row row : rows) {
+                clusters.runOnly(row.setups());
+                measure(row, clusters);
+            }
+            clusters.runOnly(List.of());
+            clusters.notes().forEach(report::note);
+        }
+        Workspace.delete(data);
+        report.write(Bench.header(command, out, pace.rounds(), pace.roundMillis()), out);
+    }
+
+    private void measure(Row row, Clusters clusters) throws Exception {
+        progress.report(row + ": warming up");
+        if (row.isLatency()) {
+            chooseFixedRate(clusters);
+        }
+        for (Contender contender : row.contenders()) {
+            warmUp(clusters, contender.setup(), contender.round());
+        }
+        List<Contender> order = new ArrayList<>(row.contenders());
+        for (int round = 1; round <= pace.rounds(); round++) {
+            List<String> results = new ArrayList<>();
+            for (Contender contender : order) {
+                Sample sample = contender.round().run(trial(clusters, contender.setup(), pace.roundMillis()));
+                report.add(row, contender, round, sample);
+                results.add(contender + " "
+                        + (row.isLatency()
+                                ? Table.number(sample.outcome().nanos99() / 1e6) + " ms"
+                                : Table.number(sample.outcome().perSecond()) + "/s"));
+            }
+            progress.report(row + ", round " + round + " of " + pace.rounds() + ": " + String.join(", ", results));
+            Collections.rotate(order, 1); // a system may leave the disk busy for the next one
+        }
+    }
+
+    private void chooseFixedRate(Clusters clusters) throws Exception {
+        if (clusters.isRunning(Setup.RABBITMQ)) {
+            warmUp(clusters, Setup.RABBITMQ, Trial::endToEnd);
+            Sample maximum = trial(clusters, Setup.RABBITMQ, pace.roundMillis()).endToEnd();
+            fixedRate = Math.max(1, Math.round(maximum.outcome().perSecond() / 2));
+        }
+        report.note("The fixed rate is " + fixedRate + " elements per second");
+    }
+
+    /** Repeats short rounds until the JIT compilers are mostly idle or the time limit is reached. */
+    private void warmUp(Clusters clusters, Setup setup, Row.Round round) throws Exception {
+        Trial trial = trial(clusters, setup, Math.min(WARM_UP_ROUND_MILLIS, pace.roundMillis()));
+        long end = nowMillis() + pace.warmMillis();
+        boolean warm = false;
+        while (!warm && nowMillis() < end) {
+            long start = nowMillis();
+            long compiled = trial.nodes().compiledMillis();
+            round.run(trial);
+            warm = trial.nodes().compiledMillis() - compiled < (nowMillis() - start) * WARM_SHARE;
+        }
+    }
+
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private Trial trial(Clusters clusters, Setup setup, long millis) {
+        return new Trial(clusters, clusters.get(setup), millis, pace.largest(), fixedRate);
+    }
+}

@@ -1,0 +1,31 @@
+package io.ngrid.benchmarks.sustained.node;
+
+/** What the benchmark asks of a process. A command with arguments takes the queue's name first. */
+public enum Command {
+    /** Replies with the JIT compiler's total time in milliseconds. */
+    COMPILED,
+    /** NGrid: replies with the leader's ID, or with the reason why the node is not healthy. */
+    LEADER,
+    /** NGrid: replies with the applied index and the state hash. */
+    STATE,
+    /** NGrid: replies with the number of checkpoints so far. */
+    CHECKPOINTS,
+    /** RabbitMQ: replies with the server's version. */
+    VERSION,
+    /** Empties the queue. */
+    CLEAR,
+    /** Fills the queue. Argument: the size. */
+    FILL,
+    /** Fails unless the queue holds what was offered and not consumed. */
+    VERIFY,
+    /** Replies with an {@link Outcome}, like all the following. Argument: milliseconds. */
+    OFFER_SMALL,
+    /** Argument: milliseconds. */
+    OFFER_LARGE,
+    /** Argument: milliseconds. */
+    END_TO_END,
+    /** Arguments: milliseconds, elements per second. */
+    AT_RATE,
+    /** Arguments: milliseconds, maximum number of elements, {@link Drain}. */
+    DRAIN
+}

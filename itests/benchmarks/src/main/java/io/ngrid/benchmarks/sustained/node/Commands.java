@@ -1,0 +1,59 @@
+package io.ngrid.benchmarks.sustained.node;
+
+import io.ngrid.benchmarks.cluster.CommandLoop;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Executes {@link Command}s. */
+final class Commands implements CommandLoop.Handler {
+    private static final String DONE = "done";
+
+    private final Function<String, Endpoint> queues;
+    private final Function<Command, String> status;
+    private final Map<String, Application> applications = new HashMap<>();
+
+    /**
+     * @param queues opens a queue by name
+     * @param status answers the commands that are specific to the system
+     */
+    Commands(Function<String, Endpoint> queues, Function<Command, String> status) {
+        this.queues = queues;
+        this.status = status;
+    }
+
+    @Override
+    public String handle(String[] words) throws Exception {
+        Command command = Command.valueOf(words[0]);
+        if (command == Command.COMPILED) {
+            return String.valueOf(ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
+        }
+        if (words.length == 1) {
+            return status.apply(command);
+        }
+        Application application = applications.computeIfAbsent(words[1], name -> new Application(queues.apply(name)));
+        switch (command) {
+            case CLEAR -> application.clear();
+            case FILL -> application.fill(Integer.parseInt(words[2]));
+            case VERIFY -> application.verify();
+            default -> {
+                return load(application, command, Long.parseLong(words[2]), words)
+                        .toString();
+            }
+        }
+        return DONE;
+    }
+
+    private static Outcome load(Application application, Command command, long millis, String[] words)
+            throws Exception {
+        return switch (command) {
+            case OFFER_SMALL -> application.offerSmall(millis);
+            case OFFER_LARGE -> application.offerLarge(millis);
+            case END_TO_END -> application.endToEnd(millis);
+            case AT_RATE -> application.atRate(millis, Long.parseLong(words[3]));
+            case DRAIN -> application.drain(Drain.valueOf(words[4]), millis, Integer.parseInt(words[3]));
+            default -> throw new IllegalArgumentException(command + " takes no arguments");
+        };
+    }
+}

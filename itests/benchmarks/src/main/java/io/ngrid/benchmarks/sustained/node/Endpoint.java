@@ -1,0 +1,39 @@
+package io.ngrid.benchmarks.sustained.node;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** A queue of one system, as an application sees it. Thread-safe. Only offers are mandatory. */
+@FunctionalInterface
+interface Endpoint {
+    /** Appends an element. The future completes once two of three disks have it. */
+    CompletableFuture<?> offerAsync(byte[] element) throws Exception;
+
+    default void offer(byte[] element) throws Exception {
+        offerAsync(element).get();
+    }
+
+    /** Removes up to {@code max} elements without waiting for any. */
+    default List<byte[]> poll(int max) {
+        throw new UnsupportedOperationException("poll");
+    }
+
+    /**
+     * Starts a worker that acknowledges each element after the handler has returned.
+     *
+     * @param prefetching whether to use settings for throughput instead of the defaults
+     * @return stops the worker, and returns once all handled elements are acknowledged
+     */
+    default AutoCloseable startWorker(boolean prefetching, Consumer<byte[]> handler) throws Exception {
+        throw new UnsupportedOperationException("workers");
+    }
+
+    /** The number of elements that are not consumed, while no worker runs. Empty if the system keeps none. */
+    default OptionalLong size() throws Exception {
+        return OptionalLong.empty();
+    }
+
+    default void clear() throws Exception {}
+}

@@ -1,0 +1,42 @@
+package io.ngrid.benchmarks.sustained.node;
+
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.NodeView;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Answers the commands about an NGrid node. Counts checkpoints by sampling its status, so the count is a lower bound. */
+final class NodeMonitor implements Function<Command, String> {
+    private static final long SAMPLE_MILLIS = 50;
+
+    private final NodeView node;
+    private long checkpointIndex;
+    private long checkpoints;
+
+    @SuppressWarnings("FutureReturnValueIgnored") // runs until the process exits
+    NodeMonitor(NodeView node) {
+        this.node = node;
+        Executors.newSingleThreadScheduledExecutor()
+                .scheduleWithFixedDelay(this::countCheckpoints, 0, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized long countCheckpoints() {
+        long index = node.status().applied().checkpointIndex();
+        checkpoints += index == checkpointIndex ? 0 : 1;
+        checkpointIndex = index;
+        return checkpoints;
+    }
+
+    @Override
+    public String apply(Command command) {
+        NodeStatus status = node.status();
+        return switch (command) {
+            case LEADER ->
+                status.reason().isEmpty() ? String.valueOf(status.leader()) : status.state() + ": " + status.reason();
+            case STATE -> status.applied().index() + " " + status.applied().hash();
+            case CHECKPOINTS -> String.valueOf(countCheckpoints());
+            default -> throw new IllegalArgumentException("NGrid does not answer " + command);
+        };
+    }
+}

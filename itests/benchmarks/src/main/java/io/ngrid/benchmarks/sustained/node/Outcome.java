@@ -1,0 +1,38 @@
+package io.ngrid.benchmarks.sustained.node;
+
+import java.util.Arrays;
+
+/**
+ * The result of one load.
+ *
+ * @param elements the elements in the measured time
+ * @param nanos the measured time
+ * @param total all elements, including those before and after that time
+ * @param nanos50 the median time from offer to handler, or 0 if it was not measured
+ * @param nanos99 its 99th percentile
+ */
+public record Outcome(long elements, long nanos, long total, long nanos50, long nanos99) {
+    /** No elements. */
+    public static final Outcome NONE = new Outcome(0, 0, 0, 0, 0);
+
+    /** Parses the output of {@link #toString}. */
+    public static Outcome parse(String text) {
+        long[] all = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
+        return new Outcome(all[0], all[1], all[2], all[3], all[4]);
+    }
+
+    /** Adds another part of the same round. Percentiles cannot be added, and are omitted. */
+    public Outcome plus(Outcome other) {
+        return new Outcome(elements + other.elements, nanos + other.nanos, total + other.total, 0, 0);
+    }
+
+    /** Elements per second. */
+    public double perSecond() {
+        return elements * 1e9 / nanos;
+    }
+
+    @Override
+    public String toString() {
+        return elements + " " + nanos + " " + total + " " + nanos50 + " " + nanos99;
+    }
+}
