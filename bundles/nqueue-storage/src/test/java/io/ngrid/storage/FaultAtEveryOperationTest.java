@@ -4,6 +4,7 @@ import static io.ngrid.storage.QueueCommits.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.Durability;
 import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.StorageException;
@@ -17,6 +18,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Fails each disk operation in turn, whether it is a write, read, fsync or rename. Every failure must surface as the
@@ -29,8 +32,11 @@ class FaultAtEveryOperationTest {
         long epoch = 1;
         boolean open = true;
 
-        Script(int seed) {
-            model = new GroupModel(new MemoryDisk(seed), new Random(7), GroupModel.withLargeQueueSegments());
+        Script(int seed, boolean sharesBodies) {
+            model = new GroupModel(
+                    new MemoryDisk(seed),
+                    new Random(7),
+                    sharesBodies ? GroupModel.withSharedBodies(Durability.FSYNC) : GroupModel.withLargeQueueSegments());
         }
 
         void run() throws IOException {
@@ -68,13 +74,14 @@ class FaultAtEveryOperationTest {
         }
     }
 
-    @Test
-    void H42_groupLosesNoAcknowledgedData() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void H42_groupLosesNoAcknowledgedData(boolean sharesBodies) throws IOException {
         int reported = 0;
         int tolerated = 0;
         boolean faultInjected = true;
         for (int nth = 1; faultInjected; nth++) {
-            Script script = new Script(nth);
+            Script script = new Script(nth, sharesBodies);
             MemoryDisk disk = script.model.disk;
             disk.failOperation(nth);
             boolean failed = false;

@@ -59,6 +59,9 @@ final class GroupModel {
         storage = NodeStorage.open(disk, options, random);
         LogEntry first = new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, new byte[10]);
         group = storage.form(first, CLUSTER);
+        if (sharesBodies()) {
+            storage.raise(options.knownLevel());
+        }
         durable.add(first);
         appended.add(first);
         applied = 1;
@@ -71,6 +74,15 @@ final class GroupModel {
     /** Returns options under which a queue segment holds dozens of elements. */
     static StorageOptions withLargeQueueSegments() {
         return new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 16 << 10, 4 << 10);
+    }
+
+    /** Returns options under which most flushes count as bulk, so that checkpoints leave bodies in the log. */
+    static StorageOptions withSharedBodies(Durability durability) {
+        return new StorageOptions(new NodeId("node-1"), durability, 16 << 10, 16 << 10, 4 << 10).withLargeBodyBytes(4);
+    }
+
+    private boolean sharesBodies() {
+        return options.largeBodyBytes() != StorageOptions.NEVER;
     }
 
     /** Offers elements to queue 1 and returns the first sequence. */
@@ -111,10 +123,12 @@ final class GroupModel {
     }
 
     private LogEntry entry(boolean put, long queue, long sequence) {
-        byte[] payload = ByteBuffer.allocate(17)
+        byte[] body = put && sharesBodies() ? body(queue, sequence) : new byte[0];
+        byte[] payload = ByteBuffer.allocate(17 + body.length)
                 .put((byte) (put ? 1 : 2))
                 .putLong(queue)
                 .putLong(sequence)
+                .put(body)
                 .array();
         return new LogEntry(appended.size() + 1, 1, 0, EntryKind.COMMAND, payload);
     }
@@ -181,6 +195,7 @@ final class GroupModel {
         while (applied < index) {
             LogEntry entry = group.log().entries(applied + 1, 1).get(0);
             applyToModel(entry, live, last);
+            group.bodies().applying(entry);
             ByteBuffer in = ByteBuffer.wrap(entry.payload());
             if (in.get() == 1) {
                 long queue = in.getLong();

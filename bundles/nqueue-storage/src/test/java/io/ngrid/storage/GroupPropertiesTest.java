@@ -11,11 +11,15 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 class GroupPropertiesTest {
-    @Property(tries = 100, shrinking = ShrinkingMode.OFF)
-    void recoversAllDurableDataAfterCrashAtAnyFsync(@ForAll long seed) throws IOException {
+    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
+    void recoversAllDurableDataAfterCrashAtAnyFsync(@ForAll long seed, @ForAll boolean sharesBodies)
+            throws IOException {
         Random random = new Random(seed);
         Durability durability = Durability.values()[random.nextInt(2)];
-        GroupModel model = new GroupModel(new MemoryDisk(seed), random, durability);
+        GroupModel model = new GroupModel(
+                new MemoryDisk(seed),
+                random,
+                sharesBodies ? GroupModel.withSharedBodies(durability) : GroupModel.options(durability));
         for (int step = 0; step < 40; step++) {
             int choice = random.nextInt(10);
             if (choice < 4) {
@@ -34,10 +38,14 @@ class GroupPropertiesTest {
         crash(model, random);
     }
 
-    @Property(tries = 60, shrinking = ShrinkingMode.OFF)
-    void H40_longLivedBodiesSurviveSegmentCompaction(@ForAll long seed) throws IOException {
+    @Property(tries = 120, shrinking = ShrinkingMode.OFF)
+    void H40_longLivedBodiesSurviveSegmentCompaction(@ForAll long seed, @ForAll boolean sharesBodies)
+            throws IOException {
         Random random = new Random(seed);
-        GroupModel model = new GroupModel(new MemoryDisk(seed), random, GroupModel.withLargeQueueSegments());
+        GroupModel model = new GroupModel(
+                new MemoryDisk(seed),
+                random,
+                sharesBodies ? GroupModel.withSharedBodies(Durability.FSYNC) : GroupModel.withLargeQueueSegments());
         for (int step = 0; step < 20; step++) {
             model.offer(1 + random.nextInt(150));
             model.checkpoint(random.nextBoolean());
@@ -74,10 +82,13 @@ class GroupPropertiesTest {
         model.recover(after[0] != null ? after[0] : disk.crash(loss));
     }
 
-    @Property(tries = 100, shrinking = ShrinkingMode.OFF)
-    void checkpointCanBeRetriedAfterFullDisk(@ForAll long seed) throws IOException {
+    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
+    void checkpointCanBeRetriedAfterFullDisk(@ForAll long seed, @ForAll boolean sharesBodies) throws IOException {
         Random random = new Random(seed);
-        GroupModel model = new GroupModel(new MemoryDisk(seed), random);
+        GroupModel model = new GroupModel(
+                new MemoryDisk(seed),
+                random,
+                sharesBodies ? GroupModel.withSharedBodies(Durability.FSYNC) : GroupModel.options(Durability.FSYNC));
         for (int round = 0; round < 8; round++) {
             model.append(40);
             model.flush();

@@ -12,6 +12,8 @@ import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group that was interrupted by a resource shortage can be closed and reopened in the same process [D3]. */
 class GroupShortageTest {
@@ -32,12 +34,16 @@ class GroupShortageTest {
         model.group.checkpoints().load();
     }
 
-    @Test
-    void reportsShortageAtAnyOperationWithoutLeakingFiles() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reportsShortageAtAnyOperationWithoutLeakingFiles(boolean sharesBodies) throws IOException {
         int interrupted = 0;
         boolean faultInjected = true;
         for (int nth = 1; faultInjected; nth++) {
-            GroupModel model = new GroupModel(new MemoryDisk(nth), new Random(7), GroupModel.withLargeQueueSegments());
+            GroupModel model = new GroupModel(
+                    new MemoryDisk(nth),
+                    new Random(7),
+                    sharesBodies ? GroupModel.withSharedBodies(Durability.FSYNC) : GroupModel.withLargeQueueSegments());
             model.disk.planShortage(Shortage.SYSTEM_FILES, nth, 1);
             try {
                 runWorkload(model);

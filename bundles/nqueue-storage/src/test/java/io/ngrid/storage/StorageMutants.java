@@ -20,8 +20,8 @@ final class StorageMutants {
                     "a checkpoint published before the fsync of its bodies",
                     "CheckpointTest#restoresStateLargerThanOneBlock",
                     "checkpoint/BodyStore.java",
-                    "queue.store.force();",
-                    "queue.store.write();"),
+                    "store.force();\n            }\n        } catch",
+                    "store.write();\n            }\n        } catch"),
             mutant(
                     "102",
                     "a checkpoint published before the fsync of its file",
@@ -427,7 +427,35 @@ final class StorageMutants {
                     "DirectoryCheckTest#concurrentChangesAreNotReportedAsCorruption",
                     "checkpoint/PinnedSnapshot.java",
                     "        pins.pin(paths);\n",
-                    ""));
+                    ""),
+            mutant(
+                    "136",
+                    "a shared log segment is reused",
+                    "SharedBodiesTest#neverReusesASharedLogSegment",
+                    "log/LogFiles.java",
+                    "return disk.hasHardLink(segment.path);",
+                    "return disk.hasHardLink(segment.path) && false;"),
+            mutant(
+                    "137",
+                    "spliced segment not synced",
+                    "SharedBodiesTest#writesLargeBodiesOnce",
+                    "segment/SplicingOutput.java",
+                    "StorageFailures.force(file, path);",
+                    ""),
+            mutant(
+                    "138",
+                    "spliced segment and its link: no fsync of the directory",
+                    "SharedBodiesTest#writesLargeBodiesOnce",
+                    "segment/SplicedSegment.java",
+                    "StorageFailures.rename(disk, directory, temporary, path);",
+                    "disk.rename(temporary, path);"),
+            mutant(
+                    "139",
+                    "a truncated entry's bytes are shared",
+                    "SharedBodiesTest#doesNotShareAnEntryThatHasBeenReplaced",
+                    "log/SegmentedLog.java",
+                    "if (index > flushedIndex) {",
+                    "if (index < 0) {"));
 
     private StorageMutants() {}
 

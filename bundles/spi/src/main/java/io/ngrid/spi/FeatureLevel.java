@@ -19,6 +19,7 @@ package io.ngrid.spi;
  * expire during a retry wait; paged redrive</td></tr>
  *   <tr><td>7</td><td>operations on single elements; pausing</td></tr>
  *   <tr><td>8</td><td>offer options, conditional writes with a TTL, locks</td></tr>
+ *   <tr><td>9</td><td>queue segments that share element bodies with the log</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -67,8 +68,11 @@ public final class FeatureLevel {
     /** Named locks with fencing tokens. */
     public static final int LOCKS = 8;
 
+    /** Queue segments can refer to element bodies in a log segment. Snapshots and backups keep their format. */
+    public static final int SHARED_BODIES = 9;
+
     /** The highest level that this version supports. */
-    public static final int LATEST = 8;
+    public static final int LATEST = 9;
 
     private FeatureLevel() {}
 

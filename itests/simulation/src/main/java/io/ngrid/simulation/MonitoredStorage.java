@@ -49,7 +49,11 @@ final class MonitoredStorage implements Storage {
      * @param alive whether the node is still alive
      */
     static StorageFactory factory(
-            StorageFactory delegate, InvariantMonitor monitor, long segmentBytes, BooleanSupplier alive) {
+            StorageFactory delegate,
+            InvariantMonitor monitor,
+            long segmentBytes,
+            int largeBodyBytes,
+            BooleanSupplier alive) {
         return new StorageFactory() {
             @Override
             public Disk disk(Path directory) throws IOException {
@@ -64,7 +68,8 @@ final class MonitoredStorage implements Storage {
                         segmentBytes,
                         segmentBytes / 4,
                         segmentBytes / 2,
-                        options.knownLevel());
+                        options.knownLevel(),
+                        largeBodyBytes);
                 return new MonitoredStorage(delegate.open(disk, small, random), monitor, alive);
             }
         };

@@ -172,4 +172,9 @@ record Plan(
     int tolerableLosses() {
         return nodes - Math.max(quorums().election(), quorums().replication());
     }
+
+    /** Whether values are large enough to fill the log, and checkpoints may leave them there. */
+    boolean sharesBodies() {
+        return seed > LAST_SEED_WITHOUT_KEYS && seed % 2 == 1;
+    }
 }

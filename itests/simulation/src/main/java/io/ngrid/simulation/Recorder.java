@@ -16,6 +16,7 @@ final class Recorder {
     private final Map<String, Long> lastBrowsed = new HashMap<>();
     private final Map<Long, Long> sequences = new HashMap<>();
     private final boolean largeValues;
+    private int padding;
     private final List<Loss> losses = new ArrayList<>();
 
     /** Commit time of each entry, in index order. */
@@ -119,7 +120,7 @@ final class Recorder {
         if (largeValues && value % 101 == 0) {
             return Values.encode(value, 70_000);
         }
-        return Values.encode(value, value % 17 == 0 ? 900 : (int) (value % 40));
+        return Values.encode(value, value % 17 == 0 ? 900 : (int) (value % 40) + padding);
     }
 
     long invoked(SimulatedNode node, Call.Operation operation) {
@@ -216,5 +217,10 @@ final class Recorder {
     /** Number of calls with a definite result. */
     long answered() {
         return answered;
+    }
+
+    /** Enlarges the values that are encoded from now on. */
+    void padValues(int bytes) {
+        padding = bytes;
     }
 }

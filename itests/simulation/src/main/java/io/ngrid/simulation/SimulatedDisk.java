@@ -98,6 +98,17 @@ final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public boolean hardLink(String existing, String link) throws IOException {
+        machine.beforeOperation();
+        return disk.hardLink(existing, link);
+    }
+
+    @Override
+    public boolean hasHardLink(String path) throws IOException {
+        return disk.hasHardLink(path);
+    }
+
+    @Override
     public void forceDirectory(String directory) throws IOException {
         try (OpenDirectory open = disk.openDirectory(directory)) {
             force(open, directory);

@@ -14,6 +14,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
@@ -34,6 +35,7 @@ final class SimulatedNode {
         long maxForceNanos = 1_000_000;
         long maxWakeNanos = 20_000;
         long segmentBytes = 256 << 10;
+        int largeBodyBytes = StorageOptions.NEVER;
 
         /** Initial reading of the clock. Its rate, below, is in parts per million. */
         long clockBase;
@@ -157,7 +159,11 @@ final class SimulatedNode {
                 MonitoredElection.factory(components.election(), monitor, cluster.trace()),
                 MonitoredReplication.factory(components.replication(), monitor),
                 MonitoredStorage.factory(
-                        components.storage(), monitor, machine.segmentBytes, () -> !nodeLanes.hasCrashed()),
+                        components.storage(),
+                        monitor,
+                        machine.segmentBytes,
+                        machine.largeBodyBytes,
+                        () -> !nodeLanes.hasCrashed()),
                 () -> mounted,
                 nodeLanes,
                 new Random(time.random().nextLong()),

@@ -8,6 +8,7 @@ import io.ngrid.simulation.check.Checker;
 import io.ngrid.simulation.check.History;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
@@ -108,11 +109,13 @@ public final class Simulation {
             machine.maxForceNanos = plan.maxForceNanos();
             machine.maxWakeNanos = plan.maxWakeNanos();
             machine.segmentBytes = plan.segmentBytes();
+            machine.largeBodyBytes = plan.sharesBodies() ? 2 : StorageOptions.NEVER;
             machine.clockBase = cluster.time().random().nextLong(-1_000_000 * SECOND, 1_000_000 * SECOND);
             machine.clockRate = 1_000_000 + cluster.time().random().nextInt(-plan.drift(), plan.drift() + 1);
             cluster.add(machine, plan.maxDelayNanos() / 20, plan.maxDelayNanos());
         }
         recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALUES));
+        recorder.padValues(plan.sharesBodies() ? 700 : 0);
         workload = new Workload(cluster, plan, recorder);
         consumers =
                 plan.variations().contains(Variation.CONSUMERS) ? new ConsumerWorkload(cluster, plan, recorder) : null;

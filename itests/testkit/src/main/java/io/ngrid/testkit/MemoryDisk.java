@@ -63,6 +63,7 @@ public final class MemoryDisk implements Disk {
     private final Set<OpenDirectory> openDirectories = new HashSet<>();
     private boolean locked;
     private boolean crashed;
+    private boolean hardLinks = true;
 
     /**
      * Creates an empty disk.
@@ -249,6 +250,13 @@ public final class MemoryDisk implements Disk {
     public void capacity(long bytes) {
         synchronized (lock) {
             faults.capacity = bytes;
+        }
+    }
+
+    /** Models a file system without hard links. */
+    public void refuseHardLinks() {
+        synchronized (lock) {
+            hardLinks = false;
         }
     }
 
@@ -442,6 +450,27 @@ public final class MemoryDisk implements Disk {
             check(path);
             checkFaults("delete", path);
             names.delete(path);
+        }
+    }
+
+    @Override
+    public boolean hardLink(String existing, String link) throws IOException {
+        synchronized (lock) {
+            check(existing);
+            check(link);
+            checkFaults("hardLink", link);
+            if (hardLinks) {
+                names.hardLink(existing, link);
+            }
+            return hardLinks;
+        }
+    }
+
+    @Override
+    public boolean hasHardLink(String path) throws IOException {
+        synchronized (lock) {
+            check(path);
+            return names.hasHardLink(path);
         }
     }
 

@@ -134,6 +134,26 @@ final class Namespace {
         forEachFile(to, node, (path, file) -> file.path = path);
     }
 
+    void hardLink(String existing, String link) throws IOException {
+        Inode file = open(existing, false);
+        Entry target = entry(link);
+        if (target.node() != null) {
+            throw error(link, "File exists");
+        }
+        change(new Change(target, file, null));
+    }
+
+    boolean hasHardLink(String path) throws IOException {
+        Inode file = open(path, false);
+        List<String> names = new ArrayList<>();
+        forEachFile((name, other) -> {
+            if (other == file) {
+                names.add(name);
+            }
+        });
+        return names.size() > 1;
+    }
+
     void delete(String path) throws IOException {
         Node node = find(path);
         if (node instanceof Directory directory && !directory.visible.isEmpty()) {

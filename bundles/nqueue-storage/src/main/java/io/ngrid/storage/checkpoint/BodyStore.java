@@ -1,12 +1,14 @@
 package io.ngrid.storage.checkpoint;
 
 import io.ngrid.api.Printable;
+import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.Checkpoints.LiveBodies;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.Segments;
@@ -17,15 +19,19 @@ import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.storage.segment.SegmentCompactor.Compaction;
 import io.ngrid.storage.segment.SegmentFiles;
+import io.ngrid.storage.segment.SplicedLayout;
+import io.ngrid.storage.segment.SplicedSegment;
 import io.ngrid.storage.segment.StoreMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,10 +87,12 @@ public final class BodyStore implements Bodies {
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
+    private volatile @Nullable LogSharing sharing;
     private long unsyncedBytes; // checkpoint thread only
 
     // Guarded by this.
     private @Nullable FrozenBounds activeFreeze;
+    private BodyLocator locator = new BodyLocator(StorageOptions.NEVER);
     private final Deque<ReleasedRange> deferred = new ArrayDeque<>();
 
     /**
@@ -97,6 +105,12 @@ public final class BodyStore implements Bodies {
         this.directory = directory;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
+    }
+
+    /** Lets checkpoints leave large bodies in the log. */
+    public synchronized void shareWith(LogSharing log) {
+        sharing = log;
+        locator = log.locator();
     }
 
     /** Opens the segments listed in a checkpoint and deletes all others. Must be called first. */
@@ -119,6 +133,11 @@ public final class BodyStore implements Bodies {
     }
 
     @Override
+    public synchronized void applying(LogEntry entry) {
+        locator.applying(entry);
+    }
+
+    @Override
     public void put(long queue, long sequence, byte[] body) {
         put(queue, sequence, body, new int[] {0, body.length});
     }
@@ -131,7 +150,7 @@ public final class BodyStore implements Bodies {
                     "queue " + queue + ": body " + first + " is not after the last body " + to.lastPut);
         }
         to.lastPut = first + bounds.length - 2;
-        to.memory.put(first, data, bounds);
+        to.memory.put(first, data, bounds, locator.locate(data, bounds));
     }
 
     @Override
@@ -222,32 +241,52 @@ public final class BodyStore implements Bodies {
         }
         Map<QueueStore, StoreMark> marks = new LinkedHashMap<>();
         try {
-            for (Map.Entry<Long, Long> bound : frozen.bounds().entrySet()) {
-                Queue queue = queues.get(bound.getKey());
-                long written = queue == null ? 0 : queue.store.lastSequence();
-                if (queue != null && written < bound.getValue()) {
-                    marks.put(queue.store, queue.store.mark());
-                    queue.memory.read(
-                            written, bound.getValue(), (sequence, body) -> append(queue.store, sequence, frozen, body));
-                    queue.store.force();
+            for (Map.Entry<Long, List<LogSharing.Run>> runs :
+                    LogSharing.plan(sharing, unwritten(frozen), segments()).entrySet()) {
+                QueueStore store = Objects.requireNonNull(queues.get(runs.getKey())).store;
+                marks.put(store, store.mark());
+                for (LogSharing.Run run : runs.getValue()) {
+                    SplicedSegment.Source source = run.source();
+                    if (source == null || !store.appendSpliced(run.first(), frozen.time(), source, run::writeTo)) {
+                        run.writeTo((sequence, body, logOffset) -> append(store, sequence, frozen, body));
+                    }
                 }
+                store.force();
             }
         } catch (IOException e) {
             marks.forEach((store, mark) -> undo(store, mark, e));
             throw e;
         }
+        Set<QueueSegment> wasteful = LogSharing.wasteful(segments());
         for (Map.Entry<Long, Queue> queue : queues.entrySet()) {
             if (frozen.bounds().containsKey(queue.getKey())) {
-                compact(frozen, queue.getKey(), queue.getValue().store, live);
+                compact(frozen, queue.getKey(), queue.getValue().store, live, wasteful);
             }
         }
         return list(frozen);
     }
 
+    private Map<Long, List<PendingBodies.Batch>> unwritten(FrozenBounds frozen) {
+        Map<Long, List<PendingBodies.Batch>> unwritten = new LinkedHashMap<>();
+        frozen.bounds().forEach((number, bound) -> {
+            Queue queue = queues.get(number);
+            if (queue != null && queue.store.lastSequence() < bound) {
+                unwritten.put(number, queue.memory.batches(queue.store.lastSequence(), bound));
+            }
+        });
+        return unwritten;
+    }
+
+    private List<QueueSegment> segments() {
+        return queues.values().stream()
+                .flatMap(queue -> queue.store.segments().stream())
+                .toList();
+    }
+
     /** Syncs periodically, because one large fsync would delay the fsyncs of the log. */
-    private void append(QueueStore store, long sequence, FrozenBounds frozen, byte[] body) throws IOException {
+    private void append(QueueStore store, long sequence, FrozenBounds frozen, ByteBuffer body) throws IOException {
+        unsyncedBytes += Records.size(body.remaining());
         store.append(sequence, frozen.time(), body);
-        unsyncedBytes += Records.size(body.length);
         if (unsyncedBytes >= FSYNC_INTERVAL_BYTES) {
             store.force();
             unsyncedBytes = 0;
@@ -258,15 +297,16 @@ public final class BodyStore implements Bodies {
      * Compacts sparse segments, so that one old element does not retain a lot of space. The originals are deleted once
      * a checkpoint that lists the copies is published.
      */
-    private void compact(FrozenBounds frozen, long number, QueueStore store, LiveBodies live) {
-        if (store.segments().stream().noneMatch(QueueSegment::isSparse)) {
+    private void compact(
+            FrozenBounds frozen, long number, QueueStore store, LiveBodies live, Set<QueueSegment> wasteful) {
+        if (store.segments().stream().noneMatch(segment -> segment.isSparse() || wasteful.contains(segment))) {
             return;
         }
         LongPredicate isLive = live.of(number);
         try {
-            for (QueueSegment sparse = store.compactor().first(isLive);
+            for (QueueSegment sparse = nextToCompact(store, isLive, wasteful);
                     sparse != null;
-                    sparse = store.compactor().first(isLive)) {
+                    sparse = nextToCompact(store, isLive, wasteful)) {
                 Compaction copied = store.compactor().compactToNewFile(sparse, isLive);
                 if (!replace(frozen, store, copied)) {
                     store.compactor().drop(copied.copy());
@@ -277,6 +317,12 @@ public final class BodyStore implements Bodies {
         } catch (IOException e) { // out of space [D3]; the segments stay uncompacted
             LOG.warn("event=copy_failed queue={} reason=\"{}\"", number, Printable.message(e.getMessage()));
         }
+    }
+
+    private static @Nullable QueueSegment nextToCompact(
+            QueueStore store, LongPredicate isLive, Set<QueueSegment> wasteful) {
+        QueueSegment sparse = store.compactor().first(isLive);
+        return sparse != null ? sparse : store.compactor().firstOf(wasteful);
     }
 
     private synchronized boolean replace(FrozenBounds frozen, QueueStore store, Compaction copied) {
@@ -369,15 +415,25 @@ public final class BodyStore implements Bodies {
 
     public long diskBytes() {
         long bytes = 0;
+        Set<Long> counted = new HashSet<>();
         for (Queue queue : queues.values()) { // no streams: the event loop calls this for every status update
             for (QueueSegment segment : queue.store.segments()) {
-                bytes += segment.length();
+                bytes += diskBytes(segment, counted);
             }
             for (QueueSegment segment : queue.store.compactor().replaced()) {
-                bytes += segment.length();
+                bytes += diskBytes(segment, counted);
             }
         }
         return bytes;
+    }
+
+    /** Includes a shared log segment once, after the log has released it. */
+    private long diskBytes(QueueSegment segment, Set<Long> counted) {
+        SplicedLayout layout = segment.spliced();
+        LogSharing log = sharing;
+        boolean owns =
+                layout != null && log != null && !log.isInLog(layout.logSegment()) && counted.add(layout.logSegment());
+        return segment.diskBytes() + (layout != null && owns ? layout.logBytes() : 0);
     }
 
     public void closeFiles() throws IOException {

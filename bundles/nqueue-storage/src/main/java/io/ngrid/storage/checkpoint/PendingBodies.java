@@ -1,6 +1,10 @@
 package io.ngrid.storage.checkpoint;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -15,18 +19,66 @@ final class PendingBodies {
     /** Estimated heap size of a batch, excluding its array. */
     static final int OVERHEAD = 100;
 
-    interface Reader<E extends Exception> {
-        void read(long sequence, byte[] body) throws E;
+    /** Receives a body, and its offset in the payload of its entry or {@link BodyLocator#NOT_FOUND}. */
+    interface Reader {
+        void read(long sequence, ByteBuffer body, int payloadOffset) throws IOException;
+    }
+
+    /** The live bodies of one batch within a range of sequences. */
+    static final class Batch {
+        private final Chunk chunk;
+        private final long first;
+        private final long last;
+
+        private Batch(Chunk chunk, long first, long last) {
+            this.chunk = chunk;
+            this.first = first;
+            this.last = last;
+        }
+
+        /** The sequence of the first body. */
+        long first() {
+            return first;
+        }
+
+        /** The index of the entry that contains its large bodies; 0 if there is none. */
+        long entry() {
+            return chunk.origin == null ? 0 : chunk.origin.index();
+        }
+
+        /** The size of the bodies that were found in the entry. */
+        long bytesInEntry() {
+            long bytes = 0;
+            for (int at = (int) (first - chunk.first); at <= last - chunk.first; at++) {
+                if (!chunk.released[at] && chunk.payloadOffset(at) != BodyLocator.NOT_FOUND) {
+                    bytes += chunk.bounds[at + 1] - chunk.bounds[at];
+                }
+            }
+            return bytes;
+        }
+
+        void read(Reader reader) throws IOException {
+            for (int at = (int) (first - chunk.first); at <= last - chunk.first; at++) {
+                if (!chunk.released[at]) {
+                    reader.read(
+                            chunk.first + at,
+                            ByteBuffer.wrap(chunk.data, chunk.bounds[at], chunk.bounds[at + 1] - chunk.bounds[at]),
+                            chunk.payloadOffset(at));
+                }
+            }
+        }
     }
 
     private static final class Chunk {
         final long first;
         final byte[] data;
         final int[] bounds;
+        final BodyLocator.@Nullable Origin origin;
         private final boolean[] released;
         private int remaining;
 
-        Chunk(long first, byte[] data, int[] bounds) {
+        Chunk(long first, byte[] data, int[] bounds, BodyLocator.@Nullable Origin origin) {
+            this.origin = origin;
             this.first = first;
             this.data = data;
             this.bounds = bounds;
@@ -35,7 +87,11 @@ final class PendingBodies {
         }
 
         long bytes() {
-            return OVERHEAD + data.length + 5L * released.length;
+            return OVERHEAD + data.length + (origin == null ? 5L : 9L) * released.length;
+        }
+
+        int payloadOffset(int at) {
+            return origin == null ? BodyLocator.NOT_FOUND : origin.offsets()[at];
         }
 
         boolean has(long sequence) {
@@ -80,8 +136,8 @@ final class PendingBodies {
     }
 
     /** Adds a batch of bodies with consecutive sequences. */
-    void put(long first, byte[] data, int[] bounds) {
-        Chunk chunk = new Chunk(first, data, bounds);
+    void put(long first, byte[] data, int[] bounds, BodyLocator.@Nullable Origin origin) {
+        Chunk chunk = new Chunk(first, data, bounds, origin);
         chunks.put(first, chunk);
         bytes.addAndGet(chunk.bytes());
     }
@@ -117,16 +173,20 @@ final class PendingBodies {
         return removed;
     }
 
-    /** Passes the bodies in {@code (after, last]} to the reader in ascending order. */
-    <E extends Exception> void read(long after, long last, Reader<E> reader) throws E {
+    /** Returns the bodies in {@code (after, last]} in ascending order. */
+    List<Batch> batches(long after, long last) {
+        List<Batch> batches = new ArrayList<>();
         for (Chunk chunk : chunks.headMap(last, true).values()) {
+            long first = Math.max(after + 1, chunk.first);
             long end = Math.min(last, chunk.last());
-            for (long sequence = Math.max(after + 1, chunk.first); sequence <= end; sequence++) {
-                if (chunk.has(sequence)) {
-                    reader.read(sequence, chunk.get(sequence));
-                }
+            while (first <= end && !chunk.has(first)) {
+                first++;
+            }
+            if (first <= end) {
+                batches.add(new Batch(chunk, first, end));
             }
         }
+        return batches;
     }
 
     boolean isEmpty() {

@@ -7,6 +7,7 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
+import io.ngrid.storage.segment.SplicedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class PinnedSnapshot implements Snapshot {
         DiskFile current = open;
         if (current == null || openFile != file) {
             closeFile();
-            current = disk.open(paths.get(file), false);
+            current = file == 0 ? disk.open(paths.get(file), false) : SplicedFile.open(disk, paths.get(file));
             open = current;
             openFile = file;
         }

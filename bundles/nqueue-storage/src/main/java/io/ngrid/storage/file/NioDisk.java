@@ -241,6 +241,44 @@ public final class NioDisk implements Disk {
     }
 
     @Override
+    public boolean hardLink(String existing, String link) throws IOException {
+        checkWritable();
+        if (!countsLinks()) {
+            return false;
+        }
+        Path name = resolve(link);
+        try {
+            Files.createLink(name, resolve(existing));
+        } catch (UnsupportedOperationException e) {
+            return false;
+        } catch (IOException e) {
+            if (shortages.ofWrite(e, name) instanceof ShortageException shortage) {
+                throw shortage;
+            }
+            return false; // for example, the paths are on different file systems
+        }
+        if (hasHardLink(existing)) {
+            return true;
+        }
+        delete(link); // some network and FUSE file systems report one link for every file
+        return false;
+    }
+
+    @Override
+    public boolean hasHardLink(String path) throws IOException {
+        Path file = resolve(path);
+        try {
+            return countsLinks() && (Integer) Files.getAttribute(file, "unix:nlink") > 1;
+        } catch (IOException e) {
+            throw shortages.classify(e, file);
+        }
+    }
+
+    private boolean countsLinks() {
+        return posix && root.getFileSystem().supportedFileAttributeViews().contains("unix");
+    }
+
+    @Override
     public boolean isLink(String path) throws IOException {
         BasicFileAttributes found = attributes(resolve(path), LinkOption.NOFOLLOW_LINKS);
         return found != null && found.isSymbolicLink();

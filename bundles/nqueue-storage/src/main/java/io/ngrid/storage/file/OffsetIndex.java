@@ -6,13 +6,23 @@ import java.util.Arrays;
 public final class OffsetIndex {
     private static final int STRIDE = 8 << 10;
 
+    private final int stride;
     private long[] numbers = new long[16];
     private long[] offsets = new long[16];
     private int count;
 
+    public OffsetIndex() {
+        this(STRIDE);
+    }
+
+    /** @param stride the minimum distance between indexed records; 0 indexes all that are added */
+    public OffsetIndex(int stride) {
+        this.stride = stride;
+    }
+
     /** Indexes a record if it is at least one stride after the last indexed one. Numbers must increase. */
     public synchronized void maybeAdd(long number, long offset) {
-        if (count > 0 && offset - offsets[count - 1] < STRIDE) {
+        if (count > 0 && offset - offsets[count - 1] < stride) {
             return;
         }
         if (count == numbers.length) {
@@ -28,6 +38,12 @@ public final class OffsetIndex {
         int found = Arrays.binarySearch(numbers, 0, count, number);
         int slot = found >= 0 ? found : -found - 2;
         return slot < 0 ? defaultOffset : offsets[slot];
+    }
+
+    /** Returns the offset of a record, or -1 if it is not indexed. */
+    public synchronized long get(long number) {
+        int found = Arrays.binarySearch(numbers, 0, count, number);
+        return found < 0 ? -1 : offsets[found];
     }
 
     /** Removes the entries from the given number onwards. */

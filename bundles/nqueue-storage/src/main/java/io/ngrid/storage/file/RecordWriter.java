@@ -55,16 +55,22 @@ public final class RecordWriter {
     }
 
     public void add(int kind, long epoch, long index, long time, long flushed, byte[] payload) throws IOException {
-        int size = (int) Records.size(payload.length);
-        int padding = size - Records.HEADER - payload.length;
-        if (payload.length >= LARGE_PAYLOAD_BYTES || size > buffer.capacity()) {
+        add(kind, epoch, index, time, flushed, ByteBuffer.wrap(payload));
+    }
+
+    /** Adds a record whose payload is the remaining part of a heap buffer, which is consumed. */
+    public void add(int kind, long epoch, long index, long time, long flushed, ByteBuffer payload) throws IOException {
+        int length = payload.remaining();
+        int size = (int) Records.size(length);
+        int padding = size - Records.HEADER - length;
+        if (length >= LARGE_PAYLOAD_BYTES || size > buffer.capacity()) {
             addLarge(kind, epoch, index, time, flushed, payload, padding);
         } else {
             if (size > buffer.remaining()) {
                 drain();
             }
             int at = buffer.position();
-            putHeader(buffer, kind, epoch, index, time, flushed, payload.length);
+            putHeader(buffer, kind, epoch, index, time, flushed, length);
             buffer.put(payload).put(PADDING, 0, padding);
             previousCrc = checksum.begin()
                     .add(buffer.array(), buffer.arrayOffset() + at + Integer.BYTES, size - Integer.BYTES)
@@ -74,17 +80,17 @@ public final class RecordWriter {
         offset += size;
     }
 
-    private void addLarge(int kind, long epoch, long index, long time, long flushed, byte[] payload, int padding)
+    private void addLarge(int kind, long epoch, long index, long time, long flushed, ByteBuffer payload, int padding)
             throws IOException {
         drain();
-        putHeader(header.clear(), kind, epoch, index, time, flushed, payload.length);
+        putHeader(header.clear(), kind, epoch, index, time, flushed, payload.remaining());
         previousCrc = checksum.begin()
                 .add(header.array(), Integer.BYTES, Records.HEADER - Integer.BYTES)
-                .add(payload, 0, payload.length)
+                .add(payload.array(), payload.arrayOffset() + payload.position(), payload.remaining())
                 .add(PADDING, 0, padding)
                 .value();
         header.putInt(0, previousCrc);
-        ByteBuffer[] record = {header.flip(), ByteBuffer.wrap(payload), ByteBuffer.wrap(PADDING, 0, padding)};
+        ByteBuffer[] record = {header.flip(), payload, ByteBuffer.wrap(PADDING, 0, padding)};
         file.write(record, offset);
     }
 

@@ -15,7 +15,7 @@ public final class Segments {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final byte[] ZEROS = new byte[CHUNK_BYTES];
     private static final Pattern NUMBERED =
-            Pattern.compile("(gen-|checkpoint-|left-)?[0-9]+(-[0-9]+)?(\\.seg|\\.new)?");
+            Pattern.compile("(gen-|checkpoint-|left-)?[0-9]+(-[0-9]+)?(\\.seg|\\.body|\\.new)?");
 
     private Segments() {}
 

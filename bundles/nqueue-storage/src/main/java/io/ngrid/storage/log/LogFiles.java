@@ -4,6 +4,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
@@ -42,6 +43,9 @@ public final class LogFiles {
 
     /** Segments shrink by this factor on a nearly full disk, so they are released sooner and the spare is smaller. */
     private static final int LOW_SPACE_DIVISOR = 8;
+
+    /** A segment may grow only if the disk has room for this many, so that it is unlikely to run out of space. */
+    private static final int FREE_SEGMENTS_TO_GROW = 8;
 
     private final Disk disk;
     private final String directory;
@@ -90,7 +94,7 @@ public final class LogFiles {
             return;
         }
         try {
-            fill(begin(current, nextBytes()), Math.max(MIN_STEP, 4 * writtenBytes));
+            fill(begin(current, nextBytes()), step(writtenBytes));
         } catch (IOException e) {
             LOG.warn(
                     "event=preallocation_failed directory={} reason=\"{}\"",
@@ -106,7 +110,7 @@ public final class LogFiles {
      *
      * @throws NoSpaceException if the segment could not be created; the log is unchanged
      */
-    LogSegment next(LogSegment current, long recordBytes) throws IOException {
+    LogSegment next(LogSegment current, long recordBytes, boolean mayGrow) throws IOException {
         long needed = SegmentHeader.BYTES + 2L * Records.HEADER + recordBytes;
         long size = Math.max(nextBytes(), (needed + PAGE - 1) / PAGE * PAGE);
         LogSegment ready = spare;
@@ -119,7 +123,12 @@ public final class LogFiles {
         }
         while (ready == null) {
             try {
-                fill(begin(current, size), Long.MAX_VALUE);
+                LogSegment segment = begin(current, size);
+                if (mayGrow && disk.usableBytes() / FREE_SEGMENTS_TO_GROW >= size) {
+                    finish(segment);
+                } else {
+                    fill(segment, Long.MAX_VALUE);
+                }
             } catch (IOException e) {
                 abandon();
                 throw new NoSpaceException(e);
@@ -174,7 +183,10 @@ public final class LogFiles {
 
     /** Durably removes a segment from the log and keeps its file for reuse if possible. It must have no readers. */
     void recycle(LogSegment segment) throws IOException {
-        if (lowSpace || recycled.size() == MAX_RECYCLED || segment.header.size() != segmentBytes) {
+        if (lowSpace
+                || recycled.size() == MAX_RECYCLED
+                || segment.header.size() != segmentBytes
+                || mayBeShared(segment)) {
             delete(segment);
             return;
         }
@@ -196,7 +208,26 @@ public final class LogFiles {
         segment.file.truncate(offset);
         StorageFailures.force(segment.file, segment.path);
         Segments.fillWithZeros(segment.file, offset, segment.header.size());
+        segment.allocated = segment.header.size();
         StorageFailures.force(segment.file, segment.path);
+    }
+
+    /** The number of bytes to zero-fill after a write. */
+    static long step(long writtenBytes) {
+        return Math.max(MIN_STEP, 4 * writtenBytes);
+    }
+
+    boolean hasRecycled() {
+        return !recycled.isEmpty();
+    }
+
+    /** Reusing a file that a queue segment links to would overwrite its element bodies. */
+    private boolean mayBeShared(LogSegment segment) throws IOException {
+        try {
+            return disk.hasHardLink(segment.path);
+        } catch (ShortageException e) {
+            return true;
+        }
     }
 
     long segmentBytes() {
@@ -291,7 +322,9 @@ public final class LogFiles {
         StorageFailures.force(segment.file, segment.path);
         String path = Segments.path(directory, Segments.name(segment.header.number(), SUFFIX));
         StorageFailures.rename(disk, directory, segment.path, path);
-        spare = new LogSegment(path, segment.file, segment.header);
+        LogSegment finished = new LogSegment(path, segment.file, segment.header);
+        finished.allocated = filled;
+        spare = finished;
         unfinished = null;
     }
 

@@ -15,6 +15,12 @@ public final class LogSegment {
     public final SegmentHeader header;
     final OffsetIndex offsets = new OffsetIndex();
 
+    /** The payload offsets of the entries whose bodies a checkpoint may share. Empty after a restart. */
+    final OffsetIndex payloads = new OffsetIndex(0);
+
+    /** The length up to which the file has disk space. Less than its size while it grows. Log thread only. */
+    long allocated;
+
     /** The index that its first entry has or will have. Constant once the segment is in use. */
     volatile long firstIndex;
 
@@ -22,6 +28,7 @@ public final class LogSegment {
         this.path = path;
         this.file = file;
         this.header = header;
+        this.allocated = header.size();
     }
 
     long end() {

@@ -2,9 +2,11 @@ package io.ngrid.storage.log;
 
 import io.ngrid.api.Durability;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
+import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,6 +19,7 @@ final class LogWriter {
     private static final int WINDOW = 64 << 10;
 
     private final LogFiles files;
+    private final WriteLoad load;
     private final boolean syncEveryFlush;
     private final RecordWriter records;
     private final List<LogSegment> dirty = new ArrayList<>();
@@ -26,8 +29,9 @@ final class LogWriter {
     private long lastEpoch;
     private long flushed;
 
-    LogWriter(LogFiles files, Durability durability, LogChain chain) throws IOException {
+    LogWriter(LogFiles files, Durability durability, LogChain chain, WriteLoad load) throws IOException {
         this.files = files;
+        this.load = load;
         this.syncEveryFlush = durability == Durability.FSYNC;
         this.segments = List.copyOf(chain.segments);
         this.current = segments.get(segments.size() - 1);
@@ -42,7 +46,7 @@ final class LogWriter {
                 chain.offset,
                 chain.previousCrc);
         if (chain.rolled) {
-            startSegment(files.next(current, 0));
+            startSegment(files.next(current, 0, false));
             write();
         }
         if (!chain.sealed) {
@@ -72,6 +76,9 @@ final class LogWriter {
         byte[] payload = entry.payload();
         ensureSpace(Records.size(payload.length));
         current.offsets.maybeAdd(entry.index(), records.offset());
+        if (isBulk() && load.mayHoldLargeBody(payload)) {
+            current.payloads.maybeAdd(entry.index(), records.offset() + Records.HEADER);
+        }
         records.add(entry.kind().code(), entry.epoch(), entry.index(), entry.time(), flushed, payload);
         lastIndex = entry.index();
         lastEpoch = entry.epoch();
@@ -126,6 +133,7 @@ final class LogWriter {
         boolean fits = records.offset() + 2L * Records.HEADER <= current.header.size();
         records.add(fits ? Records.SEAL : Records.ROLL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         records.drain();
+        allocate(Long.MAX_VALUE); // a short file would be reported as torn
     }
 
     /**
@@ -155,6 +163,7 @@ final class LogWriter {
         int previousCrc = reader.previousCrc();
         LogFiles.truncate(segment, at);
         segment.offsets.truncate(fromIndex);
+        segment.payloads.truncate(fromIndex);
         records.moveTo(segment.file, segment.header.base(), at, previousCrc);
         lastIndex = fromIndex - 1;
         lastEpoch = epoch;
@@ -183,10 +192,30 @@ final class LogWriter {
     }
 
     /** Preallocates part of the next segment once the current one is half full. */
-    void preallocate(long writtenBytes) {
-        if (records.offset() > current.header.size() / 2) {
+    void preallocate(long writtenBytes) throws IOException {
+        load.flushed(writtenBytes);
+        if (!isBulk()) {
+            try {
+                allocate(LogFiles.step(writtenBytes));
+            } catch (ShortageException e) {
+                return; // the next flush tries again
+            }
+        }
+        if (records.offset() > current.header.size() / 2 && (!isBulk() || files.hasRecycled())) {
             files.preallocate(current, writtenBytes);
         }
+    }
+
+    private boolean isBulk() {
+        return load.isBulk() && !files.isLowSpace();
+    }
+
+    /** Zero-fills up to the given number of bytes at the end of a growing segment. */
+    private void allocate(long bytes) throws IOException {
+        long from = Math.max(current.allocated, records.offset());
+        long to = from + Math.min(bytes, current.header.size() - from);
+        Segments.fillWithZeros(current.file, from, to);
+        current.allocated = to;
     }
 
     /** Returns the segment that holds, or would hold, the given entry. */
@@ -202,7 +231,8 @@ final class LogWriter {
         if (records.offset() + size + Records.HEADER <= current.header.size()) {
             return;
         }
-        LogSegment next = files.next(current, size); // first, so that a full disk changes nothing [D3]
+        allocate(Long.MAX_VALUE); // only the last segment may be short
+        LogSegment next = files.next(current, size, isBulk()); // first, so that a full disk changes nothing [D3]
         records.add(Records.ROLL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         write();
         if (!syncEveryFlush) {

@@ -83,6 +83,7 @@ public final class SegmentedLog implements ChangeLog {
             Durability durability,
             long segmentBytes,
             long cacheBytes,
+            int largeBodyBytes,
             LongSupplier checkpoint,
             BooleanSupplier releaseReserve)
             throws IOException {
@@ -91,7 +92,7 @@ public final class SegmentedLog implements ChangeLog {
         long seed = found.segments.get(0).header.seed();
         LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, found.segments, recovery.spare);
         try {
-            LogWriter writer = openWriter(files, durability, found, releaseReserve);
+            LogWriter writer = openWriter(files, durability, found, new WriteLoad(largeBodyBytes), releaseReserve);
             return new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, releaseReserve);
         } catch (IOException | RuntimeException e) {
             files.close();
@@ -100,14 +101,15 @@ public final class SegmentedLog implements ChangeLog {
     }
 
     private static LogWriter openWriter(
-            LogFiles files, Durability durability, LogChain found, BooleanSupplier releaseReserve) throws IOException {
+            LogFiles files, Durability durability, LogChain found, WriteLoad load, BooleanSupplier releaseReserve)
+            throws IOException {
         try {
-            return new LogWriter(files, durability, found);
+            return new LogWriter(files, durability, found, load);
         } catch (NoSpaceException e) {
             if (!e.needsSpace() || !releaseReserve.getAsBoolean()) {
                 throw e;
             }
-            return new LogWriter(files, durability, found);
+            return new LogWriter(files, durability, found, load);
         }
     }
 
@@ -256,6 +258,27 @@ public final class SegmentedLog implements ChangeLog {
             failure = e;
             throw e;
         }
+    }
+
+    /** Where the payload of an entry is stored. */
+    public record Location(LogSegment segment, long offset) {}
+
+    /**
+     * Locates a committed entry that no published checkpoint covers. Returns null if it has not been flushed, or was not
+     * written under bulk load: sharing its segment would then only replace a copy by the zero-filling of a new one.
+     */
+    public @Nullable Location locate(long index) {
+        if (index > flushedIndex) {
+            return null; // the files may still hold a truncated entry at this index
+        }
+        LogSegment segment = LogWriter.segmentOf(writer.segments(), index);
+        long offset = segment.payloads.get(index);
+        return offset < 0 ? null : new Location(segment, offset);
+    }
+
+    /** The number of the oldest segment file. */
+    public long firstSegment() {
+        return writer.segments().get(0).header.number();
     }
 
     @Override

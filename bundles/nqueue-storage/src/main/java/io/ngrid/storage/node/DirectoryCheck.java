@@ -19,6 +19,7 @@ import io.ngrid.storage.log.LogSegment;
 import io.ngrid.storage.log.SegmentedLog;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
+import io.ngrid.storage.segment.SplicedLayout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +42,8 @@ public final class DirectoryCheck {
     private static final String NOTE_IGNORED = "ignored by the node";
 
     /** Marks a node that was forced to continue without its quorum [M7]. */
+    private static final String SHARED_BODIES = "bodies in a log segment";
+
     private static final String RECOVERED = "recovered";
 
     /** The node bundle replaces this file at any time through the temporary one, and checks it when it reads it. */
@@ -233,6 +236,19 @@ public final class DirectoryCheck {
                     : content.trailingBytes() + " bytes after offset " + listed.length()
                             + " were written after the checkpoint";
             ok(path, "elements", content.elements(), listed.length(), note);
+        });
+        String link = SplicedLayout.linkPath(path);
+        boolean intact = results.get(results.size() - 1).verdict() == Verdict.OK;
+        check(link, SHARED_BODIES, () -> {
+            if (!seen.contains(link) && disk.exists(link)) {
+                add(
+                        link,
+                        SHARED_BODIES,
+                        0,
+                        size(link),
+                        intact ? Verdict.OK : Verdict.UNREAD,
+                        intact ? "" : "the damage to " + path + " may be in this file");
+            }
         });
     }
 

@@ -27,6 +27,7 @@ import io.ngrid.storage.checkpoint.BodyStore;
 import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.checkpoint.CheckpointStore;
 import io.ngrid.storage.checkpoint.CurrentFile;
+import io.ngrid.storage.checkpoint.LogSharing;
 import io.ngrid.storage.checkpoint.PinnedFiles;
 import io.ngrid.storage.checkpoint.PinnedSnapshot;
 import io.ngrid.storage.checkpoint.ReceivedSnapshot;
@@ -37,6 +38,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** The {@code group-0} directory, which holds the vote, the log and the checkpoints. */
 public final class NodeGroup implements Group {
@@ -86,6 +88,7 @@ public final class NodeGroup implements Group {
                 Durability.FSYNC, // always synced: the cluster ID is meaningless without this entry [M1]
                 options.logSegmentBytes(),
                 options.tailCacheBytes(),
+                StorageOptions.NEVER,
                 () -> 0,
                 () -> false);
         try {
@@ -96,7 +99,7 @@ public final class NodeGroup implements Group {
         }
     }
 
-    static NodeGroup open(Disk disk, StorageOptions options, long seed) throws IOException {
+    static NodeGroup open(Disk disk, StorageOptions options, long seed, IntSupplier level) throws IOException {
         if (!disk.exists(DIRECTORY)) {
             throw new CorruptionException(
                     DIRECTORY, 0, "the directory is missing although the node belongs to a cluster");
@@ -122,8 +125,10 @@ public final class NodeGroup implements Group {
                     options.durability(),
                     options.logSegmentBytes(),
                     options.tailCacheBytes(),
+                    options.largeBodyBytes(),
                     index::get,
                     reserve::release);
+            bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
             CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
             done = true;
             return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve);

@@ -32,7 +32,7 @@ public final class NodeStorage implements Storage {
     private final Disk disk;
     private final StorageOptions options;
     private final RandomGenerator random;
-    private Identity identity;
+    private volatile Identity identity; // the checkpoint thread reads its level
     private @Nullable NodeGroup group;
 
     private NodeStorage(Disk disk, StorageOptions options, RandomGenerator random, Identity identity) {
@@ -171,10 +171,10 @@ public final class NodeStorage implements Storage {
     /** Recovery rewrites parts of files, which takes space on a copy-on-write file system. */
     private NodeGroup recover(long seed) throws IOException {
         try {
-            return NodeGroup.open(disk, options, seed);
+            return NodeGroup.open(disk, options, seed, () -> identity.level());
         } catch (ShortageException e) {
             freeReserve(disk, null, e);
-            return NodeGroup.open(disk, options, seed);
+            return NodeGroup.open(disk, options, seed, () -> identity.level());
         }
     }
 

@@ -5,6 +5,7 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.file.OffsetIndex;
 import io.ngrid.storage.file.RecordReader;
+import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
 import io.ngrid.storage.file.Segments;
@@ -47,6 +48,10 @@ public final class QueueSegment {
 
     /** Whether corruption prevents compaction of this segment. */
     boolean corrupt;
+
+    /** Set before the segment is shared, if its large bodies are in a log segment. */
+    @Nullable
+    SplicedLayout spliced;
 
     long count;
     private long bytes;
@@ -109,10 +114,17 @@ public final class QueueSegment {
         }
         try {
             SegmentHeader header = SegmentHeader.read(file);
+            SplicedLayout layout = header == null ? SplicedLayout.read(file) : null;
+            if (layout != null) {
+                file = SplicedFile.of(files.disk(), path, file, layout);
+                header = SegmentHeader.read(file);
+            }
             if (header == null || header.number() != first || header.owner() != owner) {
                 throw new CorruptionException(path, 0, "invalid segment header");
             }
-            return new QueueSegment(path, copy, files.manage(path, file), header);
+            QueueSegment segment = new QueueSegment(path, copy, files.manage(path, file), header);
+            segment.spliced = layout;
+            return segment;
         } catch (IOException | CorruptionException e) {
             file.close();
             throw e;
@@ -167,6 +179,24 @@ public final class QueueSegment {
     /** Returns the length of the valid data. Any further bytes belong to an incomplete write. */
     public long length() {
         return length;
+    }
+
+    /** Returns the layout of the file if the large bodies are in a log segment, otherwise null. */
+    public @Nullable SplicedLayout spliced() {
+        return spliced;
+    }
+
+    /** Returns the length of the valid data on disk, without the bodies that are in a log segment. */
+    public long diskBytes() {
+        return spliced == null ? length : spliced.offsetOf(spliced.splices());
+    }
+
+    /** Deletes the file, and first its link to a log segment. The directory is not synced. */
+    void deleteFiles(Disk disk) throws IOException {
+        if (spliced != null) {
+            disk.delete(SplicedLayout.linkPath(path));
+        }
+        disk.delete(path);
     }
 
     public long first() {
@@ -266,6 +296,14 @@ public final class QueueSegment {
         bytes = end.bytes;
         sealed = false;
         offsets.truncate(last + 1);
+    }
+
+    /** Seals the segment with its footer, and hands all records to the operating system. */
+    void writeFooter(RecordWriter out, long flushed) throws IOException {
+        out.add(Records.FOOTER, 0, last, 0, flushed, footer(out.offset()));
+        out.drain();
+        length = out.offset();
+        sealed = true;
     }
 
     byte[] footer(long offset) {
@@ -396,7 +434,7 @@ public final class QueueSegment {
      */
     public <E> long range(long fromSequence, long maxBytes, ElementFactory<E> factory, List<E> found)
             throws IOException {
-        RecordReader reader = reader(length, RANGE_WINDOW);
+        RecordReader reader = reader(length, (int) Math.min(RANGE_WINDOW - WINDOW, maxBytes) + WINDOW);
         long at = offsets.floor(fromSequence, SegmentHeader.BYTES);
         long size = 0;
         while (at < length) {

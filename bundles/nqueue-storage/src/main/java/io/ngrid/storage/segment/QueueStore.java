@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,7 +213,10 @@ public final class QueueStore {
     }
 
     private void deleteOthers(List<ListedSegment> listed) throws IOException {
-        Set<String> needed = listed.stream().map(ListedSegment::name).collect(Collectors.toSet());
+        Set<String> needed = listed.stream()
+                .map(ListedSegment::name)
+                .flatMap(name -> Stream.of(name, SplicedLayout.linkPath(name)))
+                .collect(Collectors.toSet());
         boolean deleted = false;
         for (String name : disk.list(directory)) {
             if (!needed.contains(name) && Segments.isNumbered(name)) {
@@ -246,19 +250,48 @@ public final class QueueStore {
 
     /** Appends an element. It becomes visible to readers after {@link #write}. */
     public void append(long sequence, long time, byte[] body) throws IOException {
-        if (sequence <= lastSequence) {
-            throw new IllegalStateException(directory + ": element " + sequence + " cannot follow " + lastSequence);
-        }
+        append(sequence, time, ByteBuffer.wrap(body));
+    }
+
+    /** Appends an element whose body is the remaining part of a heap buffer. */
+    public void append(long sequence, long time, ByteBuffer body) throws IOException {
+        checkFollows(sequence);
         RecordWriter out = writer;
-        if (out == null || isFull(Records.size(body.length))) {
+        if (out == null || isFull(Records.size(body.remaining()))) {
             out = roll(sequence);
         }
         QueueSegment current = current();
-        current.addElement(sequence, out.offset(), body.length);
+        current.addElement(sequence, out.offset(), body.remaining());
         current.addLive();
         out.add(Records.ELEMENT, 0, sequence, time, flushed, body);
         lastSequence = sequence;
         dirty = true;
+    }
+
+    /**
+     * Durably appends a sealed segment that refers to bodies in a log segment.
+     *
+     * @return false if the file system has no hard links; no element was appended
+     */
+    public boolean appendSpliced(long first, long time, SplicedSegment.Source source, SplicedSegment.Elements elements)
+            throws IOException {
+        checkFollows(first);
+        finishSegment();
+        force();
+        createDirectory();
+        SegmentHeader header = new SegmentHeader(owner, seed, first, nextBase, 0);
+        QueueSegment segment = SplicedSegment.write(files, directory, header, buffer, source, time, elements);
+        if (segment != null) {
+            adopt(segment);
+            advancePast(segment);
+        }
+        return segment != null;
+    }
+
+    private void checkFollows(long sequence) {
+        if (sequence <= lastSequence) {
+            throw new IllegalStateException(directory + ": element " + sequence + " cannot follow " + lastSequence);
+        }
     }
 
     /** Hands the appended records to the operating system. */
@@ -430,7 +463,7 @@ public final class QueueStore {
         flushed = mark.flushed();
         QueueRecovery.close(added);
         for (QueueSegment segment : added) {
-            disk.delete(segment.path);
+            segment.deleteFiles(disk);
         }
         if (mark.tail() != null) {
             current().truncateFile(mark.tail().length());
@@ -471,7 +504,7 @@ public final class QueueStore {
     /** Durably deletes a segment. After a {@link ShortageException} the segment still exists. */
     public void delete(QueueSegment segment) throws IOException {
         StorageFailures.change(disk, directory, () -> {
-            disk.delete(segment.path);
+            segment.deleteFiles(disk);
             if (segment == current()) {
                 writer = null;
                 dirty = false;
@@ -536,12 +569,7 @@ public final class QueueStore {
      */
     public RecordWriter roll(long sequence) throws IOException {
         finishSegment();
-        if (!directoryExists) {
-            disk.createDirectory(directory);
-            int slash = directory.lastIndexOf('/');
-            StorageFailures.forceDirectory(disk, slash < 0 ? "" : directory.substring(0, slash));
-            directoryExists = true;
-        }
+        createDirectory();
         QueueSegment next = QueueSegment.create(
                 files,
                 directory,
@@ -556,5 +584,14 @@ public final class QueueStore {
         RecordWriter newWriter = new RecordWriter(buffer, seed, next.file, next.header.base(), SegmentHeader.BYTES, 0);
         writer = newWriter;
         return newWriter;
+    }
+
+    private void createDirectory() throws IOException {
+        if (!directoryExists) {
+            disk.createDirectory(directory);
+            int slash = directory.lastIndexOf('/');
+            StorageFailures.forceDirectory(disk, slash < 0 ? "" : directory.substring(0, slash));
+            directoryExists = true;
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,11 @@ public final class SegmentCompactor {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
         this.segments = segments;
+    }
+
+    /** Returns one of the given segments that has not been replaced. */
+    public @Nullable QueueSegment firstOf(Set<QueueSegment> wanted) {
+        return segments.all().stream().filter(wanted::contains).findFirst().orElse(null);
     }
 
     /** Returns the first sparse segment that has live elements and is not simply being consumed in order. */
@@ -100,7 +106,7 @@ public final class SegmentCompactor {
     /** Deletes an unused copy or a replaced segment. */
     public void drop(QueueSegment segment) throws IOException {
         StorageFailures.change(disk, directory, () -> {
-            disk.delete(segment.path);
+            segment.deleteFiles(disk);
             replaced.remove(segment);
             segment.file.close();
         });

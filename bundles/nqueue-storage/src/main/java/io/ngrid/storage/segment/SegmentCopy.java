@@ -54,10 +54,7 @@ public final class SegmentCopy {
                 });
             }
             copy.last = last.last;
-            out.add(Records.FOOTER, 0, copy.last, 0, header.base(), copy.footer(out.offset()));
-            out.drain();
-            copy.length = out.offset();
-            copy.sealed = true;
+            copy.writeFooter(out, header.base());
             StorageFailures.force(file, temporary);
             StorageFailures.rename(disk, directory, temporary, path);
         } catch (IOException | RuntimeException | Error e) { // out of space [D3] or corruption [D2]: keep the originals

@@ -80,6 +80,7 @@ public final class SegmentFiles {
 
     private final class Handle implements DiskFile {
         private final String path;
+        private final boolean spliced;
         private @Nullable DiskFile open;
         private boolean closed;
         private int users;
@@ -92,6 +93,7 @@ public final class SegmentFiles {
         Handle(String path, DiskFile open) {
             this.path = path;
             this.open = open;
+            this.spliced = open instanceof SplicedFile;
         }
 
         private boolean isIdle() {
@@ -124,7 +126,7 @@ public final class SegmentFiles {
                 if (file != null) {
                     return file;
                 }
-                file = disk.open(path, false);
+                file = spliced ? SplicedFile.open(disk, path) : disk.open(path, false);
                 synchronized (SegmentFiles.this) {
                     if (!closed && open == null) {
                         open = file;

@@ -7,6 +7,7 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.StorageOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,8 @@ public final class LogModel {
     }
 
     void open(Disk disk, Durability durability) throws IOException {
-        log = SegmentedLog.open(disk, DIRECTORY, durability, SEGMENT, 2048, () -> checkpoint, () -> false);
+        log = SegmentedLog.open(
+                disk, DIRECTORY, durability, SEGMENT, 2048, StorageOptions.NEVER, () -> checkpoint, () -> false);
         ticket = 0;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Durability;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.storage.file.NioDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ class SegmentedLogThreadsTest {
         NioDisk disk = new NioDisk(directory);
         disk.createDirectory("log");
         SegmentedLog.create(disk, "log", 7, 64 << 10, LogPosition.ZERO);
-        SegmentedLog log =
-                SegmentedLog.open(disk, "log", Durability.OS, 64 << 10, 4 << 10, () -> Long.MAX_VALUE, () -> false);
+        SegmentedLog log = SegmentedLog.open(
+                disk, "log", Durability.OS, 64 << 10, 4 << 10, StorageOptions.NEVER, () -> Long.MAX_VALUE, () -> false);
         Random random = new Random(1);
         List<LogEntry> expected = new ArrayList<>();
         ExecutorService writer = Executors.newSingleThreadExecutor();
@@ -65,7 +66,8 @@ class SegmentedLogThreadsTest {
             writer.shutdown();
             log.close();
         }
-        SegmentedLog reopened = SegmentedLog.open(disk, "log", Durability.OS, 64 << 10, 4 << 10, () -> 0, () -> false);
+        SegmentedLog reopened = SegmentedLog.open(
+                disk, "log", Durability.OS, 64 << 10, 4 << 10, StorageOptions.NEVER, () -> 0, () -> false);
         List<LogEntry> found = reopened.entries(reopened.firstIndex(), Integer.MAX_VALUE);
         LogModel.assertSame(found, expected.subList((int) reopened.firstIndex() - 1, expected.size()));
         reopened.close();

@@ -1,5 +1,6 @@
 package io.ngrid.spi.storage;
 
+import io.ngrid.spi.LogEntry;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -9,6 +10,14 @@ import java.util.Map;
  * creation index.
  */
 public interface Bodies {
+    /**
+     * Names the entry whose bodies are stored next. A checkpoint can then refer to their copy in the log instead of
+     * writing them again. Apply thread only; no I/O.
+     *
+     * @param entry the entry being applied
+     */
+    default void applying(LogEntry entry) {}
+
     /**
      * Stores a new body in memory. Apply thread only; no I/O.
      *

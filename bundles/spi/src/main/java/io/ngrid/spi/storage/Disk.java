@@ -61,6 +61,29 @@ public interface Disk extends AutoCloseable {
     void rename(String from, String to) throws IOException;
 
     /**
+     * Creates a hard link: a second name for a file, which is durable after an fsync of its directory.
+     *
+     * @param existing the file
+     * @param link the new name, which must not exist
+     * @return false if the file system cannot link these paths, or cannot report {@link #hasHardLink}
+     * @throws IOException in a shortage
+     */
+    default boolean hardLink(String existing, String link) throws IOException {
+        return false;
+    }
+
+    /**
+     * Whether a file has another name, so that overwriting it would change that file too.
+     *
+     * @param path the file
+     * @return true if it has
+     * @throws IOException if that cannot be determined
+     */
+    default boolean hasHardLink(String path) throws IOException {
+        return false;
+    }
+
+    /**
      * Deletes a file or an empty directory; does nothing if it is missing.
      *
      * @param path the path

@@ -14,6 +14,8 @@ import io.ngrid.spi.FeatureLevel;
  * @param tailCacheBytes how much of the log's tail is kept in memory for readers
  * @param knownLevel the highest {@link FeatureLevel} that this node supports; a directory with a higher level is left
  *     untouched [U1]
+ * @param largeBodyBytes element bodies of at least this size may be written only once, to the log; {@link #NEVER}
+ *     disables that
  */
 public record StorageOptions(
         NodeId node,
@@ -21,9 +23,15 @@ public record StorageOptions(
         long logSegmentBytes,
         long queueSegmentBytes,
         long tailCacheBytes,
-        int knownLevel) {
+        int knownLevel,
+        int largeBodyBytes) {
+    /** No element body counts as large. */
+    public static final int NEVER = Integer.MAX_VALUE;
+
+    private static final int LARGE_BODY_BYTES = 256;
+
     /**
-     * Settings of a node that supports all levels of this version.
+     * Settings of a node that supports all levels of this version, and copies all element bodies to queue segments.
      *
      * @param node the node
      * @param durability the durability
@@ -33,18 +41,20 @@ public record StorageOptions(
      */
     public StorageOptions(
             NodeId node, Durability durability, long logSegmentBytes, long queueSegmentBytes, long tailCacheBytes) {
-        this(node, durability, logSegmentBytes, queueSegmentBytes, tailCacheBytes, FeatureLevel.LATEST);
+        this(node, durability, logSegmentBytes, queueSegmentBytes, tailCacheBytes, FeatureLevel.LATEST, NEVER);
     }
 
     /**
-     * The defaults: log segments of 64 MiB, queue segments of 16 MiB, a tail cache of 16 MiB.
+     * The defaults: log segments of 64 MiB, queue segments of 16 MiB, a tail cache of 16 MiB, large bodies
+     * from 256 bytes.
      *
      * @param node the node
      * @param durability the durability
      * @return the settings
      */
     public static StorageOptions of(NodeId node, Durability durability) {
-        return new StorageOptions(node, durability, 64L << 20, 16L << 20, 16L << 20);
+        return new StorageOptions(node, durability, 64L << 20, 16L << 20, 16L << 20)
+                .withLargeBodyBytes(LARGE_BODY_BYTES);
     }
 
     /**
@@ -54,6 +64,18 @@ public record StorageOptions(
      * @return the settings
      */
     public StorageOptions withKnownLevel(int highest) {
-        return new StorageOptions(node, durability, logSegmentBytes, queueSegmentBytes, tailCacheBytes, highest);
+        return new StorageOptions(
+                node, durability, logSegmentBytes, queueSegmentBytes, tailCacheBytes, highest, largeBodyBytes);
+    }
+
+    /**
+     * Returns a copy with another size from which element bodies count as large.
+     *
+     * @param bytes the size, or {@link #NEVER}
+     * @return the settings
+     */
+    public StorageOptions withLargeBodyBytes(int bytes) {
+        return new StorageOptions(
+                node, durability, logSegmentBytes, queueSegmentBytes, tailCacheBytes, knownLevel, bytes);
     }
 }

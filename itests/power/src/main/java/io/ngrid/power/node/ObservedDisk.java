@@ -43,6 +43,12 @@ final class ObservedDisk {
                 return directory((String) arguments[0], result(disk, method, arguments));
             }
             case "rename" -> beforeRename((String) arguments[0], (String) arguments[1]);
+            case "hardLink" -> {
+                if (tripwire.isArmed(Phase.REUSE)) {
+                    return false; // shared log segments are never reused
+                }
+                tripwire.before("link " + arguments[1], false);
+            }
             case "delete" -> tripwire.before("delete " + arguments[0], false);
             case "forceDirectory" -> beforeDirectoryFsync((String) arguments[0]);
             default -> {}

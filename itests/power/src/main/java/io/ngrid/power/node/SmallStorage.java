@@ -12,6 +12,9 @@ import java.util.random.RandomGenerator;
 record SmallStorage(StorageFactory real, Tripwire tripwire) implements StorageFactory {
     private static final long SEGMENT_BYTES = 256 << 10;
 
+    /** Low enough that the load with large elements counts as bulk, and shares log segments. */
+    private static final int LARGE_BODY_BYTES = 32;
+
     @Override
     public Disk disk(Path directory) throws IOException {
         return ObservedDisk.of(real.disk(directory), tripwire);
@@ -19,8 +22,9 @@ record SmallStorage(StorageFactory real, Tripwire tripwire) implements StorageFa
 
     @Override
     public Storage open(Disk disk, StorageOptions options, RandomGenerator random) {
-        StorageOptions small =
-                new StorageOptions(options.node(), options.durability(), SEGMENT_BYTES, SEGMENT_BYTES, SEGMENT_BYTES);
+        StorageOptions small = new StorageOptions(
+                        options.node(), options.durability(), SEGMENT_BYTES, SEGMENT_BYTES, SEGMENT_BYTES)
+                .withLargeBodyBytes(LARGE_BODY_BYTES);
         return real.open(disk, small, random);
     }
 }

@@ -74,4 +74,8 @@ final class Tripwire {
                 .anyMatch(frame -> frame.getClassName().equals(type.getName())
                         && frame.getMethodName().matches(methods));
     }
+
+    synchronized boolean isArmed(Phase phase) {
+        return armed == phase;
+    }
 }

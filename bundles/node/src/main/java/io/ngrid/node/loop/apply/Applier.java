@@ -72,6 +72,7 @@ public final class Applier {
         for (LogEntry entry : entries) {
 
             ApplyResult applied = next.apply(entry);
+            bodies.applying(entry);
             applied.bodies().forEach(change -> change.applyTo(bodies));
             next = applied.state();
             changes.addAll(applied.changes());

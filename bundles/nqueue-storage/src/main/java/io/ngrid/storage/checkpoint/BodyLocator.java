@@ -1,0 +1,75 @@
+package io.ngrid.storage.checkpoint;
+
+import io.ngrid.spi.LogEntry;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds large element bodies in the payload of the entry that added them. Storage does not know the format of commands, so
+ * it compares bytes; any range with equal bytes serves. Apply thread only.
+ */
+final class BodyLocator {
+    static final int NOT_FOUND = -1;
+
+    /** After a partial match of this length, the search skips the matched bytes, so that it takes linear time. */
+    private static final int LONG_MATCH_BYTES = 64;
+
+    private final int largeBodyBytes;
+    private long index;
+    private byte[] payload = new byte[0];
+
+    /** Commands list their bodies in order, so each search continues after the previous match. */
+    private int position;
+
+    /**
+     * The location of a batch of bodies.
+     *
+     * @param offsets the offset of each body in the entry's payload, or {@link #NOT_FOUND}
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Origin(long index, int[] offsets) {}
+
+    BodyLocator(int largeBodyBytes) {
+        this.largeBodyBytes = largeBodyBytes;
+    }
+
+    void applying(LogEntry entry) {
+        index = entry.index();
+        payload = entry.payload();
+        position = 0;
+    }
+
+    /** Returns null if no large body of the batch was found. */
+    @Nullable
+    Origin locate(byte[] data, int[] bounds) {
+        int[] offsets = null;
+        for (int i = 0; i < bounds.length - 1; i++) {
+            int offset = bounds[i + 1] - bounds[i] < largeBodyBytes
+                    ? NOT_FOUND
+                    : data == payload ? bounds[i] : search(data, bounds[i], bounds[i + 1]);
+            if (offset != NOT_FOUND) {
+                if (offsets == null) {
+                    offsets = new int[bounds.length - 1];
+                    Arrays.fill(offsets, NOT_FOUND);
+                }
+                offsets[i] = offset;
+                position = offset + bounds[i + 1] - bounds[i];
+            }
+        }
+        return offsets == null ? null : new Origin(index, offsets);
+    }
+
+    private int search(byte[] data, int from, int to) {
+        int length = to - from;
+        while (position <= payload.length - length) {
+            int mismatch = payload[position] == data[from]
+                    ? Arrays.mismatch(payload, position, position + length, data, from, to)
+                    : 0;
+            if (mismatch < 0) {
+                return position;
+            }
+            position += mismatch < LONG_MATCH_BYTES ? 1 : mismatch;
+        }
+        return NOT_FOUND;
+    }
+}
