@@ -5,27 +5,26 @@ import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads element bodies for responses: inline on the event loop if all are in memory, otherwise on the reader lane.
- * After a small read, the lane also reads ahead, because old elements are requested in order. Most reads then need no
- * thread switch.
+ * Reads element bodies for responses: inline on the event loop if they are in memory or have been {@linkplain ReadAhead read
+ * ahead}, otherwise on the reader lane.
  */
 public final class ElementReader {
-    private static final int MAX_READ_AHEAD_BATCH = 16;
-    private static final long READ_AHEAD_BYTES = 64 << 10;
-    private static final int MAX_CACHED_QUEUES = 64;
+    private static final long READ_AHEAD_BYTES =
+            Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 16);
+
+    /** From this many consecutive elements on, reading a range is cheaper than seeking each. */
+    private static final int MIN_RANGE = 4;
+
+    private static final long RANGE_BYTES = 64 << 10;
     private static final long RETRY_NANOS = 100_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(ElementReader.class);
 
@@ -34,11 +33,7 @@ public final class ElementReader {
     private final Lane apply;
     private final Lane loop;
 
-    /** Bodies that were read ahead, by queue, in LRU order. Event loop only. */
-    private final Map<Long, Map<Long, byte[]>> cache = new LinkedHashMap<>(MAX_CACHED_QUEUES, 0.75f, true);
-
-    /** Queues with a read-ahead in progress. Event loop only. */
-    private final Set<Long> readingAhead = new HashSet<>();
+    private final ReadAhead readAhead;
 
     /** Reads that failed in a shortage [D3]. {@link ResponseSender} bounds their number. Event loop only. */
     private final List<Runnable> deferred = new ArrayList<>();
@@ -52,6 +47,7 @@ public final class ElementReader {
         this.reader = reader;
         this.apply = apply;
         this.loop = loop;
+        this.readAhead = new ReadAhead(bodies, reader, loop, READ_AHEAD_BYTES);
     }
 
     /**
@@ -68,24 +64,7 @@ public final class ElementReader {
             long maxBytes,
             Consumer<List<byte[]>> done,
             Consumer<StorageException> failed) {
-        if (sequences.stream().allMatch(sequence -> bodies.inMemory(queue, sequence))) {
-            readNow(queue, sequences, maxBytes, true, done, failed);
-            return;
-        }
-        byte[] cached = sequences.size() == 1 ? takeCached(queue, sequences.get(0)) : null;
-        if (cached != null) {
-            done.accept(List.of(cached));
-            return;
-        }
-        boolean readsAhead = sequences.size() <= MAX_READ_AHEAD_BATCH && readingAhead.add(queue);
-        reader.execute(() -> {
-            readNow(queue, sequences, maxBytes, false, done, failed);
-            if (readsAhead) {
-                Map<Long, byte[]> next =
-                        bodies.readAhead(queue, sequences.get(sequences.size() - 1) + 1, READ_AHEAD_BYTES);
-                loop.execute(() -> addToCache(queue, next));
-            }
-        });
+        new Read(queue, sequences, maxBytes, done, failed).start(true);
     }
 
     /** The shortage that makes reads wait, if any. Event loop only. */
@@ -125,50 +104,103 @@ public final class ElementReader {
         deferred.add(read);
     }
 
-    private byte @Nullable [] takeCached(long queue, long sequence) {
-        Map<Long, byte[]> cachedBodies = cache.get(queue);
-        return cachedBodies == null ? null : cachedBodies.remove(sequence);
-    }
+    /** A read in progress, which passes between the event loop and the reader lane. */
+    private final class Read {
+        private final long queue;
+        private final List<Long> sequences;
+        private final long maxBytes;
+        private final Consumer<List<byte[]>> done;
+        private final Consumer<StorageException> failed;
+        private final List<byte[]> found = new ArrayList<>();
+        private long bytes;
 
-    private void addToCache(long queue, Map<Long, byte[]> next) {
-        readingAhead.remove(queue);
-        cache.put(queue, new HashMap<>(next));
-        if (cache.size() > MAX_CACHED_QUEUES) {
-            cache.remove(cache.keySet().iterator().next());
+        Read(
+                long queue,
+                List<Long> sequences,
+                long maxBytes,
+                Consumer<List<byte[]>> done,
+                Consumer<StorageException> failed) {
+            this.queue = queue;
+            this.sequences = sequences;
+            this.maxBytes = maxBytes;
+            this.done = done;
+            this.failed = failed;
         }
-    }
 
-    private void readNow(
-            long queue,
-            List<Long> sequences,
-            long maxBytes,
-            boolean onLoop,
-            Consumer<List<byte[]>> done,
-            Consumer<StorageException> failed) {
-        List<byte[]> found = new ArrayList<>(sequences.size());
-        long bytes = 0;
-        try {
-            for (long sequence : sequences) {
-                if (bytes >= maxBytes) {
-                    break;
-                }
-                byte[] body = bodies.read(queue, sequence);
-                found.add(body);
-                bytes += body.length;
+        void start(boolean mayAwaitPage) {
+            if (!attempt(this::readFromMemory)) {
+                return;
             }
-        } catch (UnfinishedException e) {
-            loop.execute(() -> defer(() -> readNow(queue, sequences, maxBytes, false, done, failed), e));
-            return;
-        } catch (StorageException e) {
-            // The apply lane releases bodies in the middle of a task and publishes the new state at its end, so queue
-            // the failure after that task.
-            apply.execute(() -> loop.execute(() -> failed.accept(e)));
-            return;
+            if (isComplete()) {
+                done.accept(found);
+            } else if (mayAwaitPage && readAhead.isLoading(queue)) {
+                reader.execute(() -> loop.execute(() -> start(false))); // runs after the page has been added
+            } else {
+                reader.execute(this::finishOnReader);
+            }
         }
-        if (onLoop) {
-            done.accept(found);
-        } else {
-            loop.execute(() -> done.accept(found));
+
+        private void readFromMemory() {
+            while (!isComplete()) {
+                long sequence = sequences.get(found.size());
+                byte[] body = bodies.inMemory(queue, sequence)
+                        ? bodies.read(queue, sequence)
+                        : readAhead.get(queue, sequence);
+                if (body == null) {
+                    return;
+                }
+                add(body);
+            }
+        }
+
+        private void finishOnReader() {
+            if (attempt(this::readFromDisk)) {
+                loop.execute(() -> {
+                    readAhead.missed(queue, sequences.get(found.size() - 1) + 1, bytes);
+                    done.accept(found);
+                });
+            }
+        }
+
+        private void readFromDisk() {
+            Map<Long, byte[]> range = Map.of();
+            while (!isComplete()) {
+                int at = found.size();
+                long sequence = sequences.get(at);
+                boolean startsRange = at + MIN_RANGE <= sequences.size()
+                        && sequences.get(at + MIN_RANGE - 1) == sequence + MIN_RANGE - 1;
+                if (startsRange && !range.containsKey(sequence) && !bodies.inMemory(queue, sequence)) {
+                    range = bodies.readAhead(queue, sequence, RANGE_BYTES);
+                }
+                byte[] body = range.get(sequence);
+                add(body != null ? body : bodies.read(queue, sequence));
+            }
+        }
+
+        /** Returns false if the step failed, and the read has been deferred or ended. */
+        private boolean attempt(Runnable step) {
+            try {
+                step.run();
+                return true;
+            } catch (UnfinishedException e) {
+                loop.execute(() -> defer(this::finishOnReader, e));
+            } catch (
+                    StorageException
+                            e) { // The apply lane releases bodies in the middle of a task and publishes the new state
+                                 // at its end, so queue
+                // the failure after that task.
+                apply.execute(() -> loop.execute(() -> failed.accept(e)));
+            }
+            return false;
+        }
+
+        private void add(byte[] body) {
+            found.add(body);
+            bytes += body.length;
+        }
+
+        private boolean isComplete() {
+            return found.size() == sequences.size() || bytes >= maxBytes;
         }
     }
 }

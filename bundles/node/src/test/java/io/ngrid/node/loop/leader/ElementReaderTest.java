@@ -2,12 +2,16 @@ package io.ngrid.node.loop.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.node.collect.SequenceRange;
 import io.ngrid.node.loop.lanes.Lane;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A missing body must be reported only after the state that released it. Otherwise a healthy node would treat it as
@@ -57,6 +61,68 @@ class ElementReaderTest {
         assertThat(events).containsExactly("7", "8 is 8");
         bodies.read(2, List.of(8L), 1, found -> events.add("of another queue"), e -> events.add("missed"));
         assertThat(events).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void aDrainWaitsForTheDiskOnlyAtItsStart(int batch) {
+        MemoryBodies onDisk = new MemoryBodies();
+        onDisk.inMemory = false;
+        onDisk.size = 1_024;
+        ElementReader bodies = new ElementReader(onDisk, reader, apply, loop);
+        List<Byte> received = new ArrayList<>();
+        int waits = 0;
+        for (long first = 1; first <= 20_000; first += batch) {
+            bodies.read(
+                    1,
+                    SequenceRange.of(first, batch),
+                    Long.MAX_VALUE,
+                    found -> found.forEach(body -> received.add(body[0])),
+                    e -> events.add("missed"));
+            waits += received.size() < first ? 1 : 0;
+            runAll();
+        }
+        assertThat(waits).isEqualTo(1);
+        assertThat(onDisk.pagesRead).as("pages grow").isLessThan(20);
+        assertThat(received)
+                .isEqualTo(LongStream.rangeClosed(1, 20_000)
+                        .mapToObj(sequence -> (byte) sequence)
+                        .toList());
+    }
+
+    @Test
+    void aReadAwaitsThePageThatIsBeingLoaded() {
+        MemoryBodies onDisk = new MemoryBodies();
+        onDisk.inMemory = false;
+        ElementReader bodies = new ElementReader(onDisk, reader, apply, loop);
+        bodies.read(
+                1,
+                List.of(7L),
+                1,
+                found -> bodies.read(1, List.of(8L), 1, next -> events.add("8 is " + next.get(0)[0]), e -> {}),
+                e -> {});
+        runAll();
+        assertThat(events).containsExactly("8 is 8");
+        assertThat(onDisk.bytesRead)
+                .as("only the first element was read by itself")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void evictsTheOldestPagesAtTheMemoryLimit() {
+        MemoryBodies onDisk = new MemoryBodies();
+        onDisk.size = 1_024;
+        ReadAhead cache = new ReadAhead(onDisk, reader, loop, 1 << 20);
+        for (long queue = 1; queue <= 100; queue++) {
+            cache.missed(queue, 1, 1_024);
+        }
+        runAll();
+        assertThat(LongStream.rangeClosed(1, 100)
+                        .filter(queue -> cache.get(queue, 1) != null)
+                        .boxed()
+                        .toList())
+                .hasSizeBetween(8, 16)
+                .contains(100L);
     }
 
     private void runAll() {

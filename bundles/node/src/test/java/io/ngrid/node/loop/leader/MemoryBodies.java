@@ -14,6 +14,7 @@ public final class MemoryBodies implements Bodies {
     boolean inMemory = true;
     int size = 1;
     long bytesRead;
+    int pagesRead;
 
     /** How many more bodies can be put before an OutOfMemoryError. */
     public long room = Long.MAX_VALUE;
@@ -44,7 +45,15 @@ public final class MemoryBodies implements Bodies {
 
     @Override
     public Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes) {
-        return new HashMap<>(Map.of(fromSequence, new byte[] {(byte) fromSequence}));
+        Map<Long, byte[]> page = new HashMap<>();
+        long count = lost || corrupt ? 0 : Math.max(1, maxBytes / (size + 56));
+        for (long sequence = fromSequence; sequence < fromSequence + count; sequence++) {
+            byte[] body = new byte[size];
+            body[0] = (byte) sequence;
+            page.put(sequence, body);
+        }
+        pagesRead++;
+        return page;
     }
 
     @Override
