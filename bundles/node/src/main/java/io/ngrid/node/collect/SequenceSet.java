@@ -49,20 +49,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
 
     /** The sequence at a zero-based position; {@link Long#MAX_VALUE} if there are too few. */
     public long at(long position) {
-        long left = position;
-        Node<Long> node = lengths.root();
-        while (node != null) {
-            long lower = lengths.aggregate(node.left);
-            if (left < lower) {
-                node = node.left;
-            } else if (left < lower + node.value) {
-                return node.key + left - lower;
-            } else {
-                left -= lower + node.value;
-                node = node.right;
-            }
-        }
-        return Long.MAX_VALUE;
+        return lengths.memberAt(position);
     }
 
     /** Adds a range, which must be disjoint from the set. */

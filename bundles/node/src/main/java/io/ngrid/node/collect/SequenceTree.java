@@ -1,18 +1,19 @@
 package io.ngrid.node.collect;
 
 import io.vavr.collection.Vector;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A persistent sorted map from sequences to values, implemented as an AVL tree. Each subtree caches an aggregate of its
- * values, such as their earliest deadline. Equality is by entries, regardless of shape.
+ * A persistent sorted map from numbers to values, implemented as a 32-way radix tree with path compression: an update among a
+ * million consecutive keys copies four branches. Each subtree caches an aggregate of its values, such as their earliest
+ * deadline. Equality is by entries.
  */
 public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
+    private static final int DIGIT_BITS = 5;
+
     /** Maps each value to a number, and takes the sum or the minimum of those numbers. */
     public record Aggregator<V>(ToLongFunction<V> mapper, boolean sum) {
         public static <V> Aggregator<V> sum(ToLongFunction<V> mapper) {
@@ -23,20 +24,71 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
             return new Aggregator<>(mapper, false);
         }
 
-        private long identity() {
-            return sum ? 0 : Long.MAX_VALUE;
+        private long of(@Nullable Subtree subtree) {
+            return subtree != null ? subtree.aggregate : sum ? 0 : Long.MAX_VALUE;
         }
 
-        private long combine(long left, long own, long right) {
-            return sum ? left + own + right : Math.min(left, Math.min(own, right));
+        private long combine(long left, long right) {
+            return sum ? left + right : Math.min(left, right);
+        }
+    }
+
+    private abstract static sealed class Subtree permits Node, Branch {
+        final long aggregate;
+
+        Subtree(long aggregate) {
+            this.aggregate = aggregate;
+        }
+    }
+
+    /** An entry. */
+    public static final class Node<V> extends Subtree {
+        public final long key;
+        public final V value;
+
+        private Node(long key, V value, long aggregate) {
+            super(aggregate);
+            this.key = key;
+            this.value = value;
+        }
+    }
+
+    /** At least two subtrees, whose keys agree in all bits above one digit. */
+    private static final class Branch extends Subtree {
+        /** Any key with the common bits. */
+        final long sample;
+
+        /** The position of the digit. */
+        final int shift;
+
+        /** One bit for each value of the digit that has a child. */
+        final int present;
+
+        final Subtree[] children;
+
+        Branch(long sample, int shift, int present, Subtree[] children, long aggregate) {
+            super(aggregate);
+            this.sample = sample;
+            this.shift = shift;
+            this.present = present;
+            this.children = children;
+        }
+
+        boolean covers(long key) {
+            return (key ^ sample) >>> shift >>> DIGIT_BITS == 0;
+        }
+
+        /** The position of the child for a digit's bit, or of the next child if there is none. */
+        int slot(int bit) {
+            return Integer.bitCount(present & (bit - 1));
         }
     }
 
     private final Aggregator<V> aggregator;
-    private final @Nullable Node<V> root;
+    private final @Nullable Subtree root;
     private final int size;
 
-    private SequenceTree(Aggregator<V> aggregator, @Nullable Node<V> root, int size) {
+    private SequenceTree(Aggregator<V> aggregator, @Nullable Subtree root, int size) {
         this.aggregator = aggregator;
         this.root = root;
         this.size = size;
@@ -44,6 +96,11 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     public static <V> SequenceTree<V> empty(Aggregator<V> aggregator) {
         return new SequenceTree<>(aggregator, null, 0);
+    }
+
+    /** An empty tree that needs no aggregate. */
+    public static <V> SequenceTree<V> empty() {
+        return empty(Aggregator.sum(value -> 0));
     }
 
     public int size() {
@@ -54,123 +111,188 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return root == null;
     }
 
-    /** The root, for searches guided by the aggregate. */
-    public @Nullable Node<V> root() {
-        return root;
-    }
-
     /** The aggregate of all values. */
     public long aggregate() {
-        return aggregate(root);
-    }
-
-    public long aggregate(@Nullable Node<V> subtree) {
-        return subtree == null ? aggregator.identity() : subtree.aggregate;
+        return aggregator.of(root);
     }
 
     public @Nullable V get(long key) {
-        Node<V> node = floor(key);
-        return node != null && node.key == key ? node.value : null;
+        Subtree at = root;
+        while (at instanceof Branch branch) {
+            int bit = bit(key, branch.shift);
+            at = (branch.present & bit) == 0 ? null : branch.children[branch.slot(bit)];
+        }
+        return at == null || node(at).key != key ? null : node(at).value;
     }
 
     /** The entry with the greatest key at or below the given one. */
     public @Nullable Node<V> floor(long key) {
-        Node<V> best = null;
-        Node<V> node = root;
-        while (node != null && (best == null || best.key != key)) {
-            boolean fits = node.key <= key;
-            best = fits ? node : best;
-            node = fits ? node.right : node.left;
+        return root == null ? null : floor(root, key);
+    }
+
+    private @Nullable Node<V> floor(Subtree subtree, long key) {
+        if (!(subtree instanceof Branch branch)) {
+            return node(subtree).key <= key ? node(subtree) : null;
         }
-        return best;
+        int last = branch.covers(key)
+                ? Integer.bitCount(branch.present & ((bit(key, branch.shift) << 1) - 1)) - 1
+                : key > branch.sample ? branch.children.length - 1 : -1;
+        Node<V> found = null;
+        for (int slot = last; found == null && slot >= 0; slot--) {
+            found = floor(branch.children[slot], key);
+        }
+        return found;
     }
 
     /** The entry with the least key at or above the given one. */
     public @Nullable Node<V> ceiling(long key) {
-        Node<V> best = null;
-        Node<V> node = root;
-        while (node != null) {
-            boolean fits = node.key >= key;
-            best = fits ? node : best;
-            node = fits ? node.left : node.right;
+        return ceiling(key, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #ceiling(long)}, but skips values whose number exceeds a bound. Requires a minimum as the aggregate. */
+    public @Nullable Node<V> ceiling(long key, long bound) {
+        return root == null ? null : ceiling(root, key, bound);
+    }
+
+    private @Nullable Node<V> ceiling(Subtree subtree, long key, long bound) {
+        if (subtree.aggregate > bound) {
+            return null;
         }
-        return best;
+        if (!(subtree instanceof Branch branch)) {
+            return node(subtree).key >= key ? node(subtree) : null;
+        }
+        int first = branch.covers(key)
+                ? branch.slot(bit(key, branch.shift))
+                : key < branch.sample ? 0 : branch.children.length;
+        Node<V> found = null;
+        for (int slot = first; found == null && slot < branch.children.length; slot++) {
+            found = ceiling(branch.children[slot], key, bound);
+        }
+        return found;
+    }
+
+    /**
+     * Treats each entry as a range that starts at its key and has its number as length, and returns the member of all ranges at a
+     * zero-based position; {@link Long#MAX_VALUE} if there are too few. Requires a sum as the aggregate.
+     */
+    public long memberAt(long position) {
+        Subtree at = root;
+        if (at == null || position >= at.aggregate) {
+            return Long.MAX_VALUE;
+        }
+        long left = position;
+        while (at instanceof Branch branch) {
+            int slot = 0;
+            while (left >= branch.children[slot].aggregate) {
+                left -= branch.children[slot++].aggregate;
+            }
+            at = branch.children[slot];
+        }
+        return node(at).key + left;
     }
 
     public SequenceTree<V> with(long key, V value) {
-        boolean replaces = get(key) != null;
-        return new SequenceTree<>(aggregator, put(root, key, value), replaces ? size : size + 1);
+        Node<V> added = new Node<>(key, value, aggregator.mapper.applyAsLong(value));
+        return new SequenceTree<>(
+                aggregator, root == null ? added : put(root, added), get(key) == null ? size + 1 : size);
     }
 
     public SequenceTree<V> without(long key) {
-        return get(key) == null ? this : new SequenceTree<>(aggregator, remove(root, key), size - 1);
+        return root == null || get(key) == null ? this : new SequenceTree<>(aggregator, remove(root, key), size - 1);
     }
 
-    private Node<V> put(@Nullable Node<V> node, long key, V value) {
-        if (node == null) {
-            return node(key, value, aggregator.mapper.applyAsLong(value), null, null);
+    private Subtree put(Subtree subtree, Node<V> added) {
+        if (!(subtree instanceof Branch branch)) {
+            return node(subtree).key == added.key ? added : join(subtree, node(subtree).key, added);
         }
-        if (key == node.key) {
-            return node(key, value, aggregator.mapper.applyAsLong(value), node.left, node.right);
+        if (!branch.covers(added.key)) {
+            return join(branch, branch.sample, added);
         }
-        return key < node.key
-                ? balance(node, put(node.left, key, value), node.right)
-                : balance(node, node.left, put(node.right, key, value));
+        int bit = bit(added.key, branch.shift);
+        int slot = branch.slot(bit);
+        if ((branch.present & bit) != 0) {
+            return replace(branch, slot, put(branch.children[slot], added));
+        }
+        Subtree[] children = new Subtree[branch.children.length + 1];
+        System.arraycopy(branch.children, 0, children, 0, slot);
+        children[slot] = added;
+        System.arraycopy(branch.children, slot, children, slot + 1, branch.children.length - slot);
+        return new Branch(
+                branch.sample,
+                branch.shift,
+                branch.present | bit,
+                children,
+                aggregator.combine(branch.aggregate, added.aggregate));
     }
 
-    private @Nullable Node<V> remove(@Nullable Node<V> node, long key) {
-        if (node == null) {
+    /** Branches at the highest digit in which the keys differ. */
+    private Branch join(Subtree existing, long sample, Node<V> added) {
+        int shift = (Long.SIZE - 1 - Long.numberOfLeadingZeros(sample ^ added.key)) / DIGIT_BITS * DIGIT_BITS;
+        return new Branch(
+                sample,
+                shift,
+                bit(sample, shift) | bit(added.key, shift),
+                sample < added.key ? new Subtree[] {existing, added} : new Subtree[] {added, existing},
+                aggregator.combine(existing.aggregate, added.aggregate));
+    }
+
+    /** The key must be present. */
+    private @Nullable Subtree remove(Subtree subtree, long key) {
+        if (!(subtree instanceof Branch branch)) {
             return null;
         }
-        if (key < node.key) {
-            return balance(node, remove(node.left, key), node.right);
+        int bit = bit(key, branch.shift);
+        int slot = branch.slot(bit);
+        Subtree rest = remove(branch.children[slot], key);
+        if (rest != null) {
+            return replace(branch, slot, rest);
         }
-        if (key > node.key) {
-            return balance(node, node.left, remove(node.right, key));
+        if (branch.children.length == 2) {
+            return branch.children[1 - slot];
         }
-        if (node.left == null || node.right == null) {
-            return node.left == null ? node.right : node.left;
-        }
-        Node<V> next = node.right;
-        while (next.left != null) {
-            next = next.left;
-        }
-        return balance(next, node.left, remove(node.right, next.key));
+        Subtree[] children = new Subtree[branch.children.length - 1];
+        System.arraycopy(branch.children, 0, children, 0, slot);
+        System.arraycopy(branch.children, slot + 1, children, slot, children.length - slot);
+        return new Branch(
+                branch.sample,
+                branch.shift,
+                branch.present & ~bit,
+                children,
+                aggregateAfter(branch, slot, null, children));
     }
 
-    /** Joins the entry of {@code at} with two subtrees whose heights differ by at most two, and rebalances. */
-    private Node<V> balance(Node<V> at, @Nullable Node<V> left, @Nullable Node<V> right) {
-        int skew = height(left) - height(right);
-        if (skew > 1 && left != null) {
-            Node<V> inner = left.right;
-            if (inner != null && height(left.left) < inner.height) {
-                return withChildren(
-                        inner, withChildren(left, left.left, inner.left), withChildren(at, inner.right, right));
-            }
-            return withChildren(left, left.left, withChildren(at, left.right, right));
+    private Branch replace(Branch branch, int slot, Subtree child) {
+        Subtree[] children = branch.children.clone();
+        children[slot] = child;
+        return new Branch(
+                branch.sample, branch.shift, branch.present, children, aggregateAfter(branch, slot, child, children));
+    }
+
+    /** Reads the other children only if the replaced one held the minimum, because they would miss the cache. */
+    private long aggregateAfter(Branch before, int slot, @Nullable Subtree replacement, Subtree[] children) {
+        long old = before.children[slot].aggregate;
+        long next = aggregator.of(replacement);
+        if (aggregator.sum) {
+            return before.aggregate - old + next;
         }
-        if (skew < -1 && right != null) {
-            Node<V> inner = right.left;
-            if (inner != null && height(right.right) < inner.height) {
-                return withChildren(
-                        inner, withChildren(at, left, inner.left), withChildren(right, inner.right, right.right));
-            }
-            return withChildren(right, withChildren(at, left, right.left), right.right);
+        if (next <= before.aggregate || old > before.aggregate) {
+            return Math.min(next, before.aggregate);
         }
-        return withChildren(at, left, right);
+        long minimum = Long.MAX_VALUE;
+        for (int i = 0; i < children.length && minimum > before.aggregate; i++) {
+            minimum = Math.min(minimum, children[(slot + i) % children.length].aggregate);
+        }
+        return minimum;
     }
 
-    private Node<V> withChildren(Node<V> entry, @Nullable Node<V> left, @Nullable Node<V> right) {
-        return node(entry.key, entry.value, entry.own, left, right);
+    /** The bit that stands for a key's digit. Inverting the sign bit puts negative keys first. */
+    private static int bit(long key, int shift) {
+        return 1 << (int) ((key ^ Long.MIN_VALUE) >>> shift & ((1 << DIGIT_BITS) - 1));
     }
 
-    private Node<V> node(long key, V value, long own, @Nullable Node<V> left, @Nullable Node<V> right) {
-        long all = aggregator.combine(aggregate(left), own, aggregate(right));
-        return new Node<>(key, value, own, left, right, all, 1 + Math.max(height(left), height(right)));
-    }
-
-    private static int height(@Nullable Node<?> node) {
-        return node == null ? 0 : node.height;
+    @SuppressWarnings("unchecked") // all entries of a tree have its type
+    private Node<V> node(Subtree subtree) {
+        return (Node<V>) subtree;
     }
 
     @Override
@@ -180,15 +302,24 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     /** Iterates over the entries with keys at or above the given one. */
     public Iterator<Node<V>> from(long key) {
-        Deque<Node<V>> path = new ArrayDeque<>();
-        Node<V> node = root;
-        while (node != null) {
-            if (node.key >= key) {
-                path.push(node);
+        return new Iterator<>() {
+            private @Nullable Node<V> next = ceiling(key);
+
+            @Override
+            public boolean hasNext() {
+                return next != null;
             }
-            node = node.key >= key ? node.left : node.right;
-        }
-        return new InOrder<>(path);
+
+            @Override
+            public Node<V> next() {
+                Node<V> current = next;
+                if (current == null) {
+                    throw new NoSuchElementException();
+                }
+                next = current.key == Long.MAX_VALUE ? null : ceiling(current.key + 1);
+                return current;
+            }
+        };
     }
 
     @Override
@@ -218,60 +349,5 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     @Override
     public String toString() {
         return Vector.ofAll(this).map(node -> node.key + "=" + node.value).mkString("{", ", ", "}");
-    }
-
-    /** An entry and the root of a subtree. */
-    public static final class Node<V> {
-        public final long key;
-        public final V value;
-        public final @Nullable Node<V> left;
-        public final @Nullable Node<V> right;
-        public final long aggregate;
-        final int height;
-
-        /** The number of this value alone. Copying a path then reads no values, which would miss the cache. */
-        private final long own;
-
-        private Node(
-                long key,
-                V value,
-                long own,
-                @Nullable Node<V> left,
-                @Nullable Node<V> right,
-                long aggregate,
-                int height) {
-            this.key = key;
-            this.value = value;
-            this.own = own;
-            this.left = left;
-            this.right = right;
-            this.aggregate = aggregate;
-            this.height = height;
-        }
-    }
-
-    private static final class InOrder<V> implements Iterator<Node<V>> {
-        private final Deque<Node<V>> path;
-
-        InOrder(Deque<Node<V>> path) {
-            this.path = path;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return !path.isEmpty();
-        }
-
-        @Override
-        public Node<V> next() {
-            if (path.isEmpty()) {
-                throw new NoSuchElementException();
-            }
-            Node<V> next = path.pop();
-            for (Node<V> node = next.right; node != null; node = node.left) {
-                path.push(node);
-            }
-            return next;
-        }
     }
 }

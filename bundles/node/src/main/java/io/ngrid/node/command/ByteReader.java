@@ -134,6 +134,11 @@ public final class ByteReader {
         int length = length(ByteWriter.MAX_STRING);
         ByteBuffer utf8 = ByteBuffer.wrap(buffer, position, length);
         position += length;
+        // This constructor is much faster than a decoder, but replaces malformed input.
+        String text = new String(buffer, position - length, length, StandardCharsets.UTF_8);
+        if (text.indexOf('\uFFFD') < 0) {
+            return text;
+        }
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
         } catch (CharacterCodingException e) {

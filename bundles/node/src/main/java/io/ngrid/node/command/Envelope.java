@@ -53,8 +53,9 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
             ByteReader in = new ByteReader(body);
             in.uuid(); // the magic number
             String orderingKey = in.optionalString();
-            Map<String, String> headers = new LinkedHashMap<>();
-            for (long left = in.varint(); left > 0; left--) {
+            long count = in.varint();
+            Map<String, String> headers = count > 0 ? new LinkedHashMap<>() : NONE.headers;
+            for (long left = count; left > 0; left--) {
                 headers.put(in.string(), in.string());
             }
             return new Envelope(orderingKey, Collections.unmodifiableMap(headers), body.length - in.remaining());

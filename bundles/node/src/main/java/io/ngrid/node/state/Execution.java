@@ -347,25 +347,34 @@ final class Execution implements Action.Executor {
         session = session.settle(batch.floor(), batch.closed(), batch.readEmpty(), this::discard);
         List<Outcome.Part> parts = new ArrayList<>();
         long sequence = batch.first();
+        // Unless the batch repeats an operation, its results are stored together, which copies the stored ones only
+        // once.
+        boolean isNew = session.isOpen(sequence, batch.count());
         for (Command.Step step : batch.steps()) {
-            if (step instanceof Command.Offers offers && session.isOpen(sequence, offers.count()) && offerRun(offers)) {
-                session = session.executed(sequence, offers.count(), OFFERED);
+            if (step instanceof Command.Offers offers
+                    && (isNew || session.isOpen(sequence, offers.count()))
+                    && offerRun(offers)) {
+                if (!isNew) {
+                    session = session.executed(sequence, offers.count(), OFFERED);
+                }
                 Outcome.Part.add(parts, offers.count(), new Outcome.Executed(OFFERED));
                 sequence += offers.count();
                 continue;
             }
             for (int i = 0; i < step.count(); i++, sequence++) { // as if each were a separate entry
                 Action action = step.action(i);
-                Outcome outcome = deduplicate(session, sequence, action);
+                Outcome outcome = isNew ? null : deduplicate(session, sequence, action);
                 if (outcome == null) {
                     Result result = action.execute(this);
-                    session = session.executed(sequence, 1, result);
+                    if (!isNew) {
+                        session = session.executed(sequence, 1, result);
+                    }
                     outcome = new Outcome.Executed(result);
                 }
                 Outcome.Part.add(parts, 1, outcome);
             }
         }
-        sessions = sessions.put(batch.session(), session);
+        sessions = sessions.put(batch.session(), isNew ? session.executed(batch.first(), parts) : session);
         return new Outcome.Batch(batch.first(), parts);
     }
 

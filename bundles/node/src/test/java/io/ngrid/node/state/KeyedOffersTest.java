@@ -2,10 +2,11 @@ package io.ngrid.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.collect.SequenceTree;
+import io.ngrid.node.collect.ScatteredSequences;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
@@ -24,7 +25,6 @@ import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.checkpoint.StateSummary;
-import io.ngrid.node.state.queue.DeliveryState;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
@@ -33,6 +33,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +185,7 @@ class KeyedOffersTest {
         assertThat(grid.state.expiry().held()).as("receives remain possible").isZero();
 
         DeliveryRef stuck = receive();
-        SequenceTree<Boolean> waiting = blockedBehind("stuck");
+        ScatteredSequences waiting = blockedBehind("stuck");
         runOnFewNodes(ordered("other"));
         runOnFewNodes(ordered("other"));
         Result.Received other = (Result.Received) runOnFewNodes(new DeliveryAction.Receive("q", 100, LEASE));
@@ -239,30 +240,23 @@ class KeyedOffersTest {
     }
 
     private Result runOnFewNodes(Action action) {
-        DeliveryState before = queue().deliveries();
-        SequenceTree<Boolean> waiting = blockedBehind("stuck");
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        new DryRun(grid.state).execute(action); // loads the classes
+        long before = thread.getCurrentThreadAllocatedBytes();
+        new DryRun(grid.state).execute(action);
+        assertThat(thread.getCurrentThreadAllocatedBytes() - before)
+                .as("a copy of 10,000 references has 40,000 bytes")
+                .isLessThan(20_000);
         Result result = grid.run(action);
-        int height = 2
-                * (Integer.SIZE - Integer.numberOfLeadingZeros(before.records().size()));
-        assertThat(copied(before.records(), queue().deliveries().records().root()))
-                .isLessThanOrEqualTo(2 * height);
-        assertThat(copied(waiting, blockedBehind("stuck").root())).isLessThanOrEqualTo(2 * height);
         assertThat(queue().deliveries().early().lengths().size()).isLessThanOrEqualTo(2);
         return result;
     }
 
-    private static <V> int copied(SequenceTree<V> before, SequenceTree.@Nullable Node<V> node) {
-        return node == null || before.floor(node.key) == node
-                ? 0
-                : 1 + copied(before, node.left) + copied(before, node.right);
-    }
-
-    private SequenceTree<Boolean> blockedBehind(String key) {
+    private ScatteredSequences blockedBehind(String key) {
         return queue().deliveries()
                 .ordering()
                 .keys()
                 .get(Envelope.of(body(key)).orderingHash())
-                .get()
                 .blocked();
     }
 

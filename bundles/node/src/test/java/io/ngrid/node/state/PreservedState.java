@@ -29,6 +29,7 @@ import io.ngrid.node.state.queue.OrderingKeys;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
+import io.vavr.collection.Vector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -215,10 +216,10 @@ final class PreservedState {
                     s -> keyed(s).settings().deliveries().dedupWindow(),
                     "PT20H"),
             same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
-            same("DedupKeys.byKey", s -> keys(s).size(), 2),
+            same("DedupKeys.byAge", s -> keys(s).size(), 2),
             same(
                     "DedupKeys.byAge",
-                    s -> keys(s).byAge().map(DedupKeys.Entry::key).toJavaList(),
+                    s -> Vector.ofAll(keys(s).byAge()).map(DedupKeys.Entry::key).toJavaList(),
                     List.of(OLD_KEY, YOUNG_KEY)),
             new Row("DedupKeys.shift", s -> hours(keys(s).shift()), 3, 0),
             same("Entry.key", s -> keys(s).get(YOUNG_KEY).key(), YOUNG_KEY),
@@ -340,7 +341,7 @@ final class PreservedState {
     }
 
     private static OrderingKeys.Key ordering(GridState state, String key) {
-        return keyed(state).deliveries().ordering().keys().get(hash(key)).get();
+        return keyed(state).deliveries().ordering().keys().get(hash(key));
     }
 
     private static long hash(String key) {

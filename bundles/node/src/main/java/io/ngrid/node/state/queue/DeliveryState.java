@@ -99,17 +99,7 @@ public record DeliveryState(
 
     /** The lowest element whose lease or delay expires by the given time, or null. */
     public @Nullable Node<DeliveryRecord> firstDue(long time) {
-        Node<DeliveryRecord> node = records.root();
-        while (node != null && node.aggregate <= time) {
-            if (records.aggregate(node.left) <= time) {
-                node = node.left;
-            } else if (node.value.dueTime() <= time) {
-                return node;
-            } else {
-                node = node.right;
-            }
-        }
-        return null;
+        return records.ceiling(0, time);
     }
 
     /** Replaces the record of an element. Null removes it. */
@@ -203,20 +193,6 @@ public record DeliveryState(
 
     /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
     public @Nullable Node<DeliveryRecord> nextTimed(long sequence) {
-        return nextTimed(records.root(), sequence);
-    }
-
-    private static @Nullable Node<DeliveryRecord> nextTimed(@Nullable Node<DeliveryRecord> node, long sequence) {
-        if (node == null || node.aggregate == DeliveryRecord.NO_DEADLINE) {
-            return null;
-        }
-        if (node.key < sequence) {
-            return nextTimed(node.right, sequence);
-        }
-        Node<DeliveryRecord> lower = nextTimed(node.left, sequence);
-        if (lower != null) {
-            return lower;
-        }
-        return node.value.dueTime() != DeliveryRecord.NO_DEADLINE ? node : nextTimed(node.right, sequence);
+        return records.ceiling(sequence, DeliveryRecord.NO_DEADLINE - 1);
     }
 }

@@ -1,9 +1,9 @@
 package io.ngrid.node.state.queue;
 
+import io.ngrid.node.collect.ScatteredSequences;
 import io.ngrid.node.collect.SequenceTree;
-import io.vavr.collection.HashMap;
 import io.vavr.collection.List;
-import io.vavr.collection.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param size the number of elements with a key
  * @param released keys that have lost their active element in the current action; empty between actions
  */
-public record OrderingKeys(Map<Long, Key> keys, int size, List<Long> released) {
-    public static final OrderingKeys NONE = new OrderingKeys(HashMap.empty(), 0, List.empty());
+public record OrderingKeys(SequenceTree<Key> keys, int size, List<Long> released) {
+    public static final OrderingKeys NONE = new OrderingKeys(SequenceTree.empty(), 0, List.empty());
 
-    private static final Key EMPTY = new Key(false, SequenceTree.empty(SequenceTree.Aggregator.sum(present -> 0)));
+    private static final Key EMPTY = new Key(false, ScatteredSequences.NONE);
 
     /** The elements of one key. */
-    public record Key(boolean active, SequenceTree<Boolean> blocked) {}
+    public record Key(boolean active, ScatteredSequences blocked) {}
 
     /** Accounts for a change of a record. */
     OrderingKeys changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
@@ -28,25 +28,24 @@ public record OrderingKeys(Map<Long, Key> keys, int size, List<Long> released) {
         if (any == null || (old != null && next != null && isBlocked(old) == isBlocked(next))) {
             return this;
         }
-        Key key = keys.getOrElse(any.orderingKey(), EMPTY);
+        Key key = Objects.requireNonNullElse(keys.get(any.orderingKey()), EMPTY);
         if (old != null) {
             key = isBlocked(old) ? new Key(key.active, key.blocked.without(sequence)) : new Key(false, key.blocked);
         }
         if (next != null) {
-            key = isBlocked(next) ? new Key(key.active, key.blocked.with(sequence, true)) : new Key(true, key.blocked);
+            key = isBlocked(next) ? new Key(key.active, key.blocked.with(sequence)) : new Key(true, key.blocked);
         }
         boolean unused = !key.active && key.blocked.isEmpty();
         return new OrderingKeys(
-                unused ? keys.remove(any.orderingKey()) : keys.put(any.orderingKey(), key),
+                unused ? keys.without(any.orderingKey()) : keys.with(any.orderingKey(), key),
                 size + (next == null ? 0 : 1) - (old == null ? 0 : 1),
                 !unused && old != null && !key.active ? released.prepend(any.orderingKey()) : released);
     }
 
     /** The element that becomes active next; 0 if the key has an active element, or none. */
     long successor(long key) {
-        Key found = keys.getOrElse(key, EMPTY);
-        SequenceTree.Node<Boolean> first = found.active ? null : found.blocked.ceiling(0);
-        return first == null ? 0 : first.key;
+        Key found = keys.get(key);
+        return found == null || found.active ? 0 : found.blocked.first();
     }
 
     OrderingKeys withoutReleased() {

@@ -21,8 +21,7 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
 
     private static final int MAX_EVICTIONS = 100;
 
-    public static final Producers NONE =
-            new Producers(HashMap.empty(), SequenceTree.empty(SequenceTree.Aggregator.sum(name -> 0)));
+    public static final Producers NONE = new Producers(HashMap.empty(), SequenceTree.empty());
 
     /**
      * The last operation of a producer.

@@ -103,6 +103,12 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
         return new SessionState(owner, start, floor, nextFrom(next, closed, more), closed, more);
     }
 
+    /** Stores the results of consecutive sequences, which {@link #isOpen} must have allowed and which were all executed. */
+    public SessionState executed(long first, List<Outcome.Part> parts) {
+        StoredResults more = results.withAll(first, parts);
+        return new SessionState(owner, start, floor, nextFrom(first, closed, more), closed, more);
+    }
+
     private static long nextFrom(long from, Set<Long> closed, StoredResults results) {
         long next = results.firstWithout(from);
         while (closed.contains(next)) {

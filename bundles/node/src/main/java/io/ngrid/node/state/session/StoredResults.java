@@ -1,5 +1,6 @@
 package io.ngrid.node.state.session;
 
+import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
 import java.util.Arrays;
 import java.util.List;
@@ -104,6 +105,23 @@ public final class StoredResults {
             right++;
         }
         return replace(at, right, added);
+    }
+
+    /** Adds the results of executed operations that follow all stored ones. Equal neighbours must already be merged. */
+    StoredResults withAll(long first, List<Outcome.Part> parts) {
+        Run[] added = new Run[parts.size()];
+        long next = first;
+        for (int i = 0; i < added.length; i++) {
+            added[i] = new Run(
+                    next, parts.get(i).count(), ((Outcome.Executed) parts.get(i).outcome()).result());
+            next = added[i].end();
+        }
+        int at = runs.length;
+        if (at > 0 && runs[at - 1].isContinuedBy(added[0])) {
+            at--;
+            added[0] = new Run(runs[at].first, runs[at].count + added[0].count, added[0].result);
+        }
+        return replace(at, runs.length, added);
     }
 
     /** Removes the result of a sequence, which must have one. */
