@@ -217,9 +217,10 @@ final class Application {
         handler.accept(element);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // awaitOffers reports a failure
+    @SuppressWarnings("FutureReturnValueIgnored") // a later call reports a failure
     private void offerAsync(long dueNanos) throws Exception {
-        acquire(inFlight, 1, "an offer");
+        throwIfOfferFailed();
+acquire(inFlight, 1, "an offer");
         queue.offerAsync(ledger.create(Ledger.SMALL, dueNanos)).whenComplete((result, failure) -> {
             if (failure == null) {
                 stored.incrementAndGet();
@@ -233,7 +234,11 @@ final class Application {
     private void awaitOffers() throws Exception {
         acquire(inFlight, IN_FLIGHT, "an offer");
         inFlight.release(IN_FLIGHT);
-        if (offerFailure.isDone()) {
+throwIfOfferFailed();
+}
+
+private void throwIfOfferFailed() throws Exception {
+if (offerFailure.isDone()) {
             offerFailure.get();
         }
     }
