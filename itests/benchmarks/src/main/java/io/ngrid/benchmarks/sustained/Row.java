@@ -17,8 +17,6 @@ record Row(String name, boolean isLatency, List<Contender> contenders) {
 
     /** Rows that share clusters are adjacent, so that each cluster is started and warmed up once. */
     static final List<Row> ALL = List.of(
-            offers("offers: 1 KiB, 1,000 in flight", Command.OFFER_SMALL),
-            offers("offers: 64 KiB, 16 threads", Command.OFFER_LARGE),
             throughput(
                     "produce, handle and acknowledge, 1 KiB",
                     system(Setup.NGRID, NO_GOAL, Trial::endToEnd),
@@ -29,6 +27,8 @@ record Row(String name, boolean isLatency, List<Contender> contenders) {
                     List.of(
                             system(Setup.NGRID, NO_GOAL, Trial::atFixedRate),
                             system(Setup.RABBITMQ, 1, Trial::atFixedRate))),
+            offers("offers: 1 KiB, 1,000 in flight", Command.OFFER_SMALL),
+            offers("offers: 64 KiB, 16 threads", Command.OFFER_LARGE),
             throughput(
                     "default settings: one worker",
                     new Contender("worker", Setup.NGRID, NO_GOAL, trial -> trial.drainRecent(Drain.WORKER)),

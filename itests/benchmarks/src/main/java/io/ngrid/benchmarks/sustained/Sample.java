@@ -9,11 +9,12 @@ import io.ngrid.benchmarks.sustained.node.Outcome;
  * @param wallNanos the duration of the load
  * @param cpuNanos processor time of the measured system
  * @param otherCpuNanos processor time of the idle systems and of this JVM, which runs the relay
+ * @param compiledMillis time that its JIT compilers were active
  * @param checkpoints checkpoints on NGrid's leader, or NaN for other systems
  * @param diskReads bytes that were not read from the page cache
  */
-record Sample(Outcome outcome, long wallNanos, long cpuNanos, long otherCpuNanos, double checkpoints, long diskReads) {
-    static final Sample NONE = new Sample(Outcome.NONE, 0, 0, 0, 0, 0);
+record Sample(Outcome outcome, long wallNanos, long cpuNanos, long otherCpuNanos, long compiledMillis, double checkpoints, long diskReads) {
+    static final Sample NONE = new Sample(Outcome.NONE, 0, 0, 0, 0, 0, 0);
 
     Sample plus(Sample other) {
         return new Sample(
@@ -21,7 +22,7 @@ record Sample(Outcome outcome, long wallNanos, long cpuNanos, long otherCpuNanos
                 wallNanos + other.wallNanos,
                 cpuNanos + other.cpuNanos,
                 otherCpuNanos + other.otherCpuNanos,
-                checkpoints + other.checkpoints,
+                compiledMillis + other.compiledMillis, checkpoints + other.checkpoints,
                 diskReads + other.diskReads);
     }
 }

@@ -23,7 +23,9 @@ enum Setup {
         };
     }
 
-    /** Throws an {@link IllegalArgumentException} that says what to install, if anything is missing. */
+    boolean isNGrid() { return system().equals(NGRID.system()); }
+
+/** Throws an {@link IllegalArgumentException} that says what to install, if anything is missing. */
     void requireInstalled() {
         switch (this) {
             case KARAF -> KarafProcesses.requireInstalled();

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,11 +27,13 @@ public final class SustainedBench {
     public static final Pace FULL = new Pace(5, 10_000, 60_000, BACKLOG);
 
     /** About six minutes. */
-    public static final Pace QUICK = new Pace(3, 3_000, 15_000, BACKLOG);
+    public static final Pace QUICK = new Pace(2, 3_000, 24_000, BACKLOG);
 
     private static final long WARM_UP_ROUND_MILLIS = 1_500;
 
-    /** A cluster counts as warm once its JVMs together spend less than this share of the time compiling. */
+    private static final long SHORT_WARM_UP_DIVISOR = 8;
+
+/** A cluster counts as warm once its JVMs together spend less than this share of the time compiling. */
     private static final double WARM_SHARE = 0.15;
 
     /** Elements per second in the latency row if RabbitMQ, whose throughput otherwise sets the rate, is omitted. */
@@ -40,7 +44,8 @@ public final class SustainedBench {
     private final Path out;
     private final Progress progress = new Progress();
     private final SustainedReport report = new SustainedReport();
-    private long fixedRate = DEFAULT_FIXED_RATE;
+    private final Set<Setup> warmed = EnumSet.noneOf(Setup.class);
+private long fixedRate = DEFAULT_FIXED_RATE;
 
     /**
      * Selects the rows and systems that match, and always NGrid.
@@ -63,7 +68,7 @@ public final class SustainedBench {
         }
         List<String> peers = namedOrAll(systems, only);
         Predicate<Setup> selected =
-                setup -> setup.system().equals(Setup.NGRID.system()) || peers.contains(setup.system());
+                setup -> setup.isNGrid() || peers.contains(setup.system());
         this.rows = namedOrAll(Row.ALL, only).stream()
                 .map(row -> row.with(selected))
                 .toList();
@@ -123,25 +128,31 @@ public final class SustainedBench {
 
     private void chooseFixedRate(Clusters clusters) throws Exception {
         if (clusters.isRunning(Setup.RABBITMQ)) {
-            warmUp(clusters, Setup.RABBITMQ, Trial::endToEnd);
+            if (!warmed.contains(Setup.RABBITMQ)) {
+                warmUp(clusters, Setup.RABBITMQ, Trial::endToEnd);
+            }
             Sample maximum = trial(clusters, Setup.RABBITMQ, pace.roundMillis()).endToEnd();
             fixedRate = Math.max(1, Math.round(maximum.outcome().perSecond() / 2));
         }
         report.note("The fixed rate is " + fixedRate + " elements per second");
     }
 
-    /** Repeats short rounds until the JIT compilers are mostly idle or the time limit is reached. */
+    /**
+     * Repeats short rounds until the JIT compilers are mostly idle or the time limit is reached. Only new NGrid nodes get
+     * the full limit, because the other systems run little Java code.
+     */
     private void warmUp(Clusters clusters, Setup setup, Row.Round round) throws Exception {
         Trial trial = trial(clusters, setup, Math.min(WARM_UP_ROUND_MILLIS, pace.roundMillis()));
-        long end = nowMillis() + pace.warmMillis();
+        boolean isNew = warmed.add(setup);
+        long end = nowMillis() + (isNew && setup.isNGrid() ? pace.warmMillis() : pace.warmMillis() / SHORT_WARM_UP_DIVISOR);
         boolean warm = false;
         while (!warm && nowMillis() < end) {
-            long start = nowMillis();
-            long compiled = trial.nodes().compiledMillis();
-            round.run(trial);
-            warm = trial.nodes().compiledMillis() - compiled < (nowMillis() - start) * WARM_SHARE;
+            Sample sample = round.run(trial);
+            warm = TimeUnit.MILLISECONDS.toNanos(sample.compiledMillis()) < sample.wallNanos() * WARM_SHARE;
         }
     }
+
+
 
     private static long nowMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

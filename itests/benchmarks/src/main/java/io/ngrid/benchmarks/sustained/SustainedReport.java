@@ -33,7 +33,8 @@ final class SustainedReport {
                 "CPU us/element",
                 sample -> sample.cpuNanos() / 1e3 / sample.outcome().total()),
         BUSY("busy processors", sample -> sample.cpuNanos() / (double) sample.wallNanos()),
-        OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wallNanos());
+        COMPILING("active compilers", sample -> sample.compiledMillis() * 1e6 / sample.wallNanos()),
+OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wallNanos());
 
         private final String title;
         private final ToDoubleFunction<Sample> value;

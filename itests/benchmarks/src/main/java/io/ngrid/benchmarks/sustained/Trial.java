@@ -106,7 +106,8 @@ record Trial(Clusters clusters, Nodes nodes, long millis, int backlog, long fixe
     private Sample measure(Command command, Object... arguments) throws Exception {
         clusters.awaitIdle();
         double checkpoints = nodes.checkpoints();
-        long diskReads = nodes.diskReads();
+        long compiled = nodes.compiledMillis();
+long diskReads = nodes.diskReads();
         long allCpu = allCpuNanos();
         long cpu = nodes.cpuNanos();
         long start = System.nanoTime();
@@ -118,7 +119,7 @@ record Trial(Clusters clusters, Nodes nodes, long millis, int backlog, long fixe
                 wall,
                 used,
                 Math.max(0, allCpuNanos() - allCpu - used),
-                nodes.checkpoints() - checkpoints,
+                nodes.compiledMillis() - compiled, nodes.checkpoints() - checkpoints,
                 nodes.diskReads() - diskReads);
         nodes.ask(Command.VERIFY, arguments[0]);
         nodes.checkRound();
