@@ -16,7 +16,10 @@ import io.ngrid.benchmarks.sustained.node.Outcome;
 record Sample(Outcome outcome, long wallNanos, long cpuNanos, long otherCpuNanos, long compiledMillis, double checkpoints, long diskReads) {
     static final Sample NONE = new Sample(Outcome.NONE, 0, 0, 0, 0, 0, 0);
 
-    Sample plus(Sample other) {
+    /** The average number of JIT compilers that were active. */
+double compilers() { return compiledMillis * 1e6 / wallNanos; }
+
+Sample plus(Sample other) {
         return new Sample(
                 outcome.plus(other.outcome),
                 wallNanos + other.wallNanos,

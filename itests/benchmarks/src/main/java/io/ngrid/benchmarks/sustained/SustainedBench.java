@@ -148,7 +148,8 @@ private long fixedRate = DEFAULT_FIXED_RATE;
         boolean warm = false;
         while (!warm && nowMillis() < end) {
             Sample sample = round.run(trial);
-            warm = TimeUnit.MILLISECONDS.toNanos(sample.compiledMillis()) < sample.wallNanos() * WARM_SHARE;
+            warm = sample.compilers() < WARM_SHARE;
+progress.report("  " + setup.system() + " " + Table.number(sample.outcome().perSecond()) + "/s, " + Table.number(sample.compilers()) + " active compilers");
         }
     }
 

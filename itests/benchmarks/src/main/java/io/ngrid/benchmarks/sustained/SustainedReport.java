@@ -33,7 +33,7 @@ final class SustainedReport {
                 "CPU us/element",
                 sample -> sample.cpuNanos() / 1e3 / sample.outcome().total()),
         BUSY("busy processors", sample -> sample.cpuNanos() / (double) sample.wallNanos()),
-        COMPILING("active compilers", sample -> sample.compiledMillis() * 1e6 / sample.wallNanos()),
+        COMPILING("active compilers", Sample::compilers),
 OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wallNanos());
 
         private final String title;

@@ -24,9 +24,10 @@ import java.util.function.LongSupplier;
 
 /** The loads on one queue. They are the same code for every system, in plain Java and in Karaf. */
 final class Application {
-    static final int PREFETCH = Integer.getInteger("prefetch", 1_000);
+    /** For both systems. RabbitMQ's manual suggests 100 to 300, but it is no slower with this. */
+static final int PREFETCH = 1_000;
 
-    private static final int IN_FLIGHT = Integer.getInteger("inflight", 1_000);
+    private static final int IN_FLIGHT = 1_000;
 
     /** The producer waits while this many elements are offered but not handled. */
     private static final int MAX_BACKLOG = 10_000;

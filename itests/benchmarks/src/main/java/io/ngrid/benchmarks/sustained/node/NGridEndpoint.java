@@ -41,7 +41,7 @@ record NGridEndpoint(
     @Override
     public AutoCloseable startWorker(boolean prefetching, Consumer<byte[]> handler) {
         return workers.apply(
-                prefetching ? ConsumerSettings.DEFAULT.withPrefetch(Application.PREFETCH).withConcurrency(Integer.getInteger("conc", 1)) : ConsumerSettings.DEFAULT,
+                prefetching ? ConsumerSettings.DEFAULT.withPrefetch(Application.PREFETCH) : ConsumerSettings.DEFAULT,
                 handler::accept);
     }
 

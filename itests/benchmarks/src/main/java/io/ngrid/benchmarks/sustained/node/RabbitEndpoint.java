@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class RabbitEndpoint implements Endpoint {
     /** Deliveries per acknowledgement. */
-    private static final int ACK_BATCH = Integer.getInteger("ack", 100);
+    private static final int ACK_BATCH = 100;
 
     private final String queue;
     private final Channel publisher;
