@@ -93,7 +93,7 @@ OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wa
     }
 
     private Table goals() {
-        Table table = new Table("Ratios and goals", "", "of", "to", "ratio", "goal", "met");
+        Table table = new Table("Ratios and goals", "row", "of", "to", "ratio", "goal", "met");
         for (Row row : results.keySet()) {
             Contender subject = row.contenders().get(0);
             for (Contender other : row.contenders().subList(1, row.contenders().size())) {
@@ -114,7 +114,7 @@ OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wa
     }
 
     private Table figures() {
-        Table table = new Table("Medians of the rounds", cells(figure -> figure.title, "", ""));
+        Table table = new Table("Medians of the rounds", cells(figure -> figure.title, "row", "contender"));
         for (Row row : results.keySet()) {
             for (Contender contender : row.contenders()) {
                 table.row(cells(
