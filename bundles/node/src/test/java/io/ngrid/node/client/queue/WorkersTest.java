@@ -1,6 +1,7 @@
 package io.ngrid.node.client.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codec;
@@ -8,9 +9,12 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.api.consumer.PipelinedDelivery;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.OneNodeGrid;
@@ -18,15 +22,21 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -303,6 +313,56 @@ class WorkersTest {
         gate.complete(true);
         await().until(() -> counts().acked() == 1);
         assertThat(queue).containsExactly("2", "3", "4", "5");
+    }
+
+    @Test
+    void reportsBacklogOnlyIfAnotherElementCanBeReceived() throws Exception {
+        queue.offer("1");
+        PipelinedDelivery delivery =
+                (PipelinedDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
+        assertThat(delivery.hasBacklog()).isFalse();
+        queue.offer("2");
+        assertThat(delivery.hasBacklog()).isTrue();
+        set(DeliverySettings.UNSET.withStrict(true));
+        assertThat(delivery.hasBacklog()).isFalse();
+    }
+
+    @Test
+    void startedAcknowledgementReportsExpiredLease() throws Exception {
+        queue.offer("1");
+        PipelinedDelivery delivery =
+                (PipelinedDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
+        grid.advanceLogTime(Duration.ofMinutes(1));
+        assertThatThrownBy(Objects.requireNonNull(delivery.startAck(true))::await)
+                .isInstanceOf(StaleDeliveryException.class);
+        assertThat(queue).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "4, 0", "4, 50"})
+    void preservesOrderOfEachKeyAndMeasuresEachHandling(int concurrency, int prefetch) {
+        grid.raiseLevel();
+        Consumers meters = new Consumers();
+        ClusterQueue<String> metered = new ClusterQueue<>(
+                QueueSettings.of("jobs", "string"),
+                Codecs.string(),
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {},
+                new Application(Application.UNTRACKED.audit(), name -> meters.of(name, "shop", System::nanoTime)));
+        List<String> elements =
+                IntStream.range(0, 150).mapToObj(i -> i % 5 + "/" + i).toList();
+        elements.forEach(element -> queue.offer(element, OfferOptions.NONE.withOrderingKey(element.substring(0, 1))));
+        consumers.add(QueueConsumer.start(
+                metered, ConsumerSettings.DEFAULT.withConcurrency(concurrency).withPrefetch(prefetch), done::add));
+        await().until(() -> counts().acked() == elements.size());
+
+        Collector<String, ?, Map<Character, List<String>>> byKey = Collectors.groupingBy(element -> element.charAt(0));
+        assertThat(done.stream().collect(byKey)).isEqualTo(elements.stream().collect(byKey));
+        assertThat(meters.histograms().get(0).counts().stream()
+                        .mapToLong(Long::longValue)
+                        .sum())
+                .isEqualTo(elements.size());
     }
 
     @Test
