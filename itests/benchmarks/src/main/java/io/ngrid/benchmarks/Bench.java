@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Bench {
     private static final String USAGE = """
             usage: bench storage|cluster [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
-                   bench cluster --sustained [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
+                   bench cluster --sustained [--quick] [--only TEXT]... [--round MILLIS] [--warm-up MILLIS] [--out DIR]
                    bench failover [--kills N] [--out DIR]
                    bench keys [--quick] [--out DIR]
               storage      compare the local queue with other stores
@@ -40,6 +40,8 @@ public final class Bench {
               --round MILLIS  duration of a round; by default 1000 for cluster (500 with --quick) and 1200 for storage
                            (120 with --quick). MVStore defers writes by a second, so shorter rounds overstate its
                            throughput
+              --warm-up MILLIS  limit for warming up a new NGrid cluster with --sustained; by default 180000 (60000 with
+                           --quick). A shorter one may measure the JIT compiler
               --kills N    number of times the leader is killed (default 50)
               --out DIR    directory for results and temporary data; determines which disk is measured
                            (default itests/benchmarks/target/bench)""".formatted(String.join(", ", Settings.PARTS));
@@ -68,9 +70,12 @@ public final class Bench {
         }
         long round = number(option(remaining, "--round"));
         int kills = (int) number(option(remaining, "--kills"));
+        long warmUp = remaining.contains("--sustained") ? number(option(remaining, "--warm-up")) : 0;
         String command = String.join(" ", arguments);
         if (remaining.size() == 2 && remaining.containsAll(List.of("cluster", "--sustained"))) {
-            sustained(only, quick, round, out, command);
+            Pace pace = quick ? SustainedBench.QUICK : SustainedBench.FULL;
+            pace = round == 0 ? pace : pace.withRound(round);
+            sustained(only, warmUp == 0 ? pace : pace.withWarmUp(warmUp), out, command);
             return;
         }
         if (remaining.equals(List.of("cluster"))) {
@@ -111,12 +116,11 @@ public final class Bench {
         }
     }
 
-    private static void sustained(List<String> only, boolean quick, long round, Path out, String command)
-            throws Exception {
-        Pace defaults = quick ? SustainedBench.QUICK : SustainedBench.FULL;
+    private static void sustained(List<String> only, Pace pace, Path out, String command) throws Exception {
+
         SustainedBench bench;
         try {
-            bench = new SustainedBench(only, round == 0 ? defaults : defaults.withRound(round), out);
+            bench = new SustainedBench(only, pace, out);
         } catch (IllegalArgumentException e) {
             throw usageError("bench: " + e.getMessage());
         }

@@ -16,6 +16,11 @@ public record Pace(int rounds, long roundMillis, long warmMillis, int largest) {
     /** About a minute per row. */
     public static final Pace QUICK = new Pace(7, 500, 20_000, 1_000_000);
 
+    /** A copy with a different limit for the warm-up. */
+    public Pace withWarmUp(long millis) {
+        return new Pace(rounds, roundMillis, millis, largest);
+    }
+
     /** A copy with a different round duration. */
     public Pace withRound(long millis) {
         return new Pace(rounds, millis, warmMillis, largest);

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -45,9 +44,9 @@ final class Clusters implements AutoCloseable {
         }
         for (Setup setup : needed) {
             if (!running.containsKey(setup)) {
-                String name = setup.name().toLowerCase(Locale.ROOT).replace('_', '-');
-                progress.report("starting " + name);
-                running.put(setup, setup.create(Files.createDirectories(directory.resolve(name))));
+
+                progress.report("starting " + setup);
+                running.put(setup, setup.create(Files.createDirectories(directory.resolve(setup.toString()))));
                 get(setup).start();
                 notes.addAll(get(setup).notes());
             }

@@ -3,9 +3,9 @@ package io.ngrid.benchmarks.sustained;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Moves the files of an NGrid node, except its log, into and out of the page cache. Needs GNU tools but no privileges. */
+/** Moves the queue files of an NGrid node into and out of the page cache. Needs GNU tools but no privileges. */
 final class PageCache {
-    private static final String FILES = "find . -ignore_readdir_race -name log -prune -o -type f ";
+    private static final String FILES = "find . -ignore_readdir_race -path '*/queues/*' -type f ";
 
     private PageCache() {}
 
@@ -13,12 +13,12 @@ final class PageCache {
         run(directory, FILES + "-exec dd if={} iflag=nocache count=0 status=none ';'");
     }
 
-    /** Reads the files that were written first, which hold the head of a backlog. */
+    /** Reads the files that were written first, which hold the head of a backlog. Hard links count once. */
     static void loadOldest(Path directory, long bytes) throws IOException, InterruptedException {
         run(
                 directory,
-                FILES + "-name '*.seg' -printf '%T@ %s %p\\n' | sort -n | awk 'sum < " + bytes
-                        + " { sum += $2; print $3 }' | xargs -r cat");
+                FILES + "-printf '%T@ %i %s %p\\n' | sort -n | awk '!seen[$2]++ && sum < " + bytes
+                        + " { sum += $3; print $4 }' | xargs -r cat");
     }
 
     /** Ignores failures, because a node may delete a file at any time. The disk reads of a round show the effect. */

@@ -1,6 +1,7 @@
 package io.ngrid.benchmarks.sustained;
 
 import java.nio.file.Path;
+import java.util.Locale;
 
 /** The clusters that the rows need. */
 enum Setup {
@@ -23,9 +24,17 @@ enum Setup {
         };
     }
 
-    boolean isNGrid() { return system().equals(NGRID.system()); }
+    boolean isNGrid() {
+        return system().equals(NGRID.system());
+    }
 
-/** Throws an {@link IllegalArgumentException} that says what to install, if anything is missing. */
+    /** The name of its directory, and in progress messages. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Throws an {@link IllegalArgumentException} that says what to install, if anything is missing. */
     void requireInstalled() {
         switch (this) {
             case KARAF -> KarafProcesses.requireInstalled();

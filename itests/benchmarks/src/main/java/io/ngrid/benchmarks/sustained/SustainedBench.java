@@ -24,17 +24,17 @@ public final class SustainedBench {
     private static final int BACKLOG = 10 * Setup.SMALL_HEAP_MIB * 1_024;
 
     /** About half an hour. */
-    public static final Pace FULL = new Pace(5, 10_000, 60_000, BACKLOG);
+    public static final Pace FULL = new Pace(5, 10_000, 180_000, BACKLOG);
 
-    /** About six minutes. */
-    public static final Pace QUICK = new Pace(2, 3_000, 24_000, BACKLOG);
+    /** About ten minutes, half of which is warm-up. */
+    public static final Pace QUICK = new Pace(2, 3_000, 60_000, BACKLOG);
 
     private static final long WARM_UP_ROUND_MILLIS = 1_500;
 
-    private static final long SHORT_WARM_UP_DIVISOR = 8;
+    private static final long SHORT_WARM_UP_DIVISOR = 10;
 
-/** A cluster counts as warm once its JVMs together spend less than this share of the time compiling. */
-    private static final double WARM_SHARE = 0.15;
+    /** A cluster counts as warm once fewer JIT compilers than this are active on average. On two processors, NGrid needs about a minute to get there, and runs at half its rate after 20 seconds. */
+    private static final double WARM_COMPILERS = 0.4;
 
     /** Elements per second in the latency row if RabbitMQ, whose throughput otherwise sets the rate, is omitted. */
     private static final long DEFAULT_FIXED_RATE = 5_000;
@@ -45,7 +45,7 @@ public final class SustainedBench {
     private final Progress progress = new Progress();
     private final SustainedReport report = new SustainedReport();
     private final Set<Setup> warmed = EnumSet.noneOf(Setup.class);
-private long fixedRate = DEFAULT_FIXED_RATE;
+    private long fixedRate = DEFAULT_FIXED_RATE;
 
     /**
      * Selects the rows and systems that match, and always NGrid.
@@ -67,8 +67,7 @@ private long fixedRate = DEFAULT_FIXED_RATE;
             }
         }
         List<String> peers = namedOrAll(systems, only);
-        Predicate<Setup> selected =
-                setup -> setup.isNGrid() || peers.contains(setup.system());
+        Predicate<Setup> selected = setup -> setup.isNGrid() || peers.contains(setup.system());
         this.rows = namedOrAll(Row.ALL, only).stream()
                 .map(row -> row.with(selected))
                 .toList();
@@ -144,16 +143,16 @@ private long fixedRate = DEFAULT_FIXED_RATE;
     private void warmUp(Clusters clusters, Setup setup, Row.Round round) throws Exception {
         Trial trial = trial(clusters, setup, Math.min(WARM_UP_ROUND_MILLIS, pace.roundMillis()));
         boolean isNew = warmed.add(setup);
-        long end = nowMillis() + (isNew && setup.isNGrid() ? pace.warmMillis() : pace.warmMillis() / SHORT_WARM_UP_DIVISOR);
-        boolean warm = false;
-        while (!warm && nowMillis() < end) {
+        long end = nowMillis()
+                + (isNew && setup.isNGrid() ? pace.warmMillis() : pace.warmMillis() / SHORT_WARM_UP_DIVISOR);
+        int quietRounds = 0;
+        while (quietRounds < (isNew ? 2 : 1) && nowMillis() < end) {
             Sample sample = round.run(trial);
-            warm = sample.compilers() < WARM_SHARE;
-progress.report("  " + setup.system() + " " + Table.number(sample.outcome().perSecond()) + "/s, " + Table.number(sample.compilers()) + " active compilers");
+            quietRounds = sample.compilers() < WARM_COMPILERS ? quietRounds + 1 : 0;
+            progress.report("  " + setup + " " + Table.number(sample.outcome().perSecond()) + "/s, "
+                    + Table.number(sample.compilers()) + " active compilers");
         }
     }
-
-
 
     private static long nowMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

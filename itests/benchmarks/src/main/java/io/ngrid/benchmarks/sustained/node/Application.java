@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 /** The loads on one queue. They are the same code for every system, in plain Java and in Karaf. */
 final class Application {
     /** For both systems. RabbitMQ's manual suggests 100 to 300, but it is no slower with this. */
-static final int PREFETCH = 1_000;
+    static final int PREFETCH = 1_000;
 
     private static final int IN_FLIGHT = 1_000;
 
@@ -111,16 +111,17 @@ static final int PREFETCH = 1_000;
                 latencies.length, nanos, latencies.length, sorted[measured / 2], sorted[(int) (measured * 0.99)]);
     }
 
-    /** Consumes until the time is over or {@code max} elements are consumed. The queue must hold that many. */
+    /** Consumes until the time is over or {@code max} elements are consumed. The queue must hold that many. The time starts with the first element, so that starting a worker does not count. */
     Outcome drain(Drain call, long millis, int max) throws Exception {
         int before = ledger.consumed();
-        CountDownLatch first = new CountDownLatch(1);
+        CompletableFuture<Long> first = new CompletableFuture<>();
         CountDownLatch all = new CountDownLatch(max);
         Consumer<byte[]> handler = element -> {
-            first.countDown();
+            if (!first.isDone()) {
+                first.complete(System.nanoTime());
+            }
             all.countDown();
         };
-        long start = System.nanoTime();
         long nanos;
         int elements;
         try (AutoCloseable consumer = switch (call) {
@@ -130,9 +131,7 @@ static final int PREFETCH = 1_000;
             case WORKER -> startWorker(false, handler);
             case PREFETCHING_WORKER -> startWorker(true, handler);
         }) {
-            if (!first.await(TIMEOUT_SECONDS, SECONDS)) {
-                throw new IllegalStateException(call + " consumed nothing in " + TIMEOUT_SECONDS + " s");
-            }
+            long start = first.get(TIMEOUT_SECONDS, SECONDS);
             all.await(MILLISECONDS.toNanos(millis) - (System.nanoTime() - start), NANOSECONDS);
             nanos = System.nanoTime() - start;
             elements = ledger.consumed() - before;
@@ -178,8 +177,10 @@ static final int PREFETCH = 1_000;
             long start = System.nanoTime();
             long before = counter.getAsLong();
             do { // a stall that outlasts the round would otherwise give a rate of zero
- MILLISECONDS.sleep(millis); elements = counter.getAsLong() - before; nanos = System.nanoTime() - start;
- } while (elements == 0 && nanos < SECONDS.toNanos(TIMEOUT_SECONDS));
+                MILLISECONDS.sleep(millis);
+                elements = counter.getAsLong() - before;
+                nanos = System.nanoTime() - start;
+            } while (elements == 0 && nanos < SECONDS.toNanos(TIMEOUT_SECONDS));
         }
         return new Outcome(elements, nanos, counter.getAsLong() - initial, 0, 0);
     }
@@ -221,7 +222,7 @@ static final int PREFETCH = 1_000;
     @SuppressWarnings("FutureReturnValueIgnored") // a later call reports a failure
     private void offerAsync(long dueNanos) throws Exception {
         throwIfOfferFailed();
-acquire(inFlight, 1, "an offer");
+        acquire(inFlight, 1, "an offer");
         queue.offerAsync(ledger.create(Ledger.SMALL, dueNanos)).whenComplete((result, failure) -> {
             if (failure == null) {
                 stored.incrementAndGet();
@@ -235,11 +236,11 @@ acquire(inFlight, 1, "an offer");
     private void awaitOffers() throws Exception {
         acquire(inFlight, IN_FLIGHT, "an offer");
         inFlight.release(IN_FLIGHT);
-throwIfOfferFailed();
-}
+        throwIfOfferFailed();
+    }
 
-private void throwIfOfferFailed() throws Exception {
-if (offerFailure.isDone()) {
+    private void throwIfOfferFailed() throws Exception {
+        if (offerFailure.isDone()) {
             offerFailure.get();
         }
     }
