@@ -83,7 +83,7 @@ public final class Bench {
             return;
         }
         if (remaining.equals(List.of("keys"))) {
-            System.out.print(new KeysBench(quick ? 20_000 : 100_000, quick ? 3 : 9).run(out));
+            System.out.print(new KeysBench(100_000, quick ? 5 : 15).run(out));
             return;
         }
         if (remaining.equals(List.of("failover"))) {

@@ -34,7 +34,8 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     }
 
     private abstract static sealed class Subtree permits Node, Branch {
-        final long aggregate;
+        /** Changes only while a branch is being edited. */
+        long aggregate;
 
         Subtree(long aggregate) {
             this.aggregate = aggregate;
@@ -66,12 +67,16 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
         final Subtree[] children;
 
-        Branch(long sample, int shift, int present, Subtree[] children, long aggregate) {
+        /** The editor that created it and may change it, if any. */
+        final @Nullable Object editor;
+
+        Branch(long sample, int shift, int present, Subtree[] children, long aggregate, @Nullable Object editor) {
             super(aggregate);
             this.sample = sample;
             this.shift = shift;
             this.present = present;
             this.children = children;
+            this.editor = editor;
         }
 
         boolean covers(long key) {
@@ -88,14 +93,19 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     private final @Nullable Subtree root;
     private final int size;
 
-    private SequenceTree(Aggregator<V> aggregator, @Nullable Subtree root, int size) {
+    private final long aggregate;
+    private final @Nullable Object editor;
+
+    private SequenceTree(Aggregator<V> aggregator, @Nullable Subtree root, int size, @Nullable Object editor) {
         this.aggregator = aggregator;
         this.root = root;
         this.size = size;
+        this.aggregate = aggregator.of(root);
+        this.editor = editor;
     }
 
     public static <V> SequenceTree<V> empty(Aggregator<V> aggregator) {
-        return new SequenceTree<>(aggregator, null, 0);
+        return new SequenceTree<>(aggregator, null, 0, null);
     }
 
     /** An empty tree that needs no aggregate. */
@@ -113,7 +123,17 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     /** The aggregate of all values. */
     public long aggregate() {
-        return aggregator.of(root);
+        return aggregate;
+    }
+
+    /**
+     * Begins or ends a series of updates that copies each branch only once. Within the series, an update invalidates the previous
+     * version except for its size and aggregate. Versions from before the series stay valid.
+     *
+     * @param editor a new object for each series; null ends it, which must happen before the tree is shared
+     */
+    public SequenceTree<V> editing(@Nullable Object editor) {
+        return new SequenceTree<>(aggregator, root, size, editor);
     }
 
     public @Nullable V get(long key) {
@@ -193,12 +213,14 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     public SequenceTree<V> with(long key, V value) {
         Node<V> added = new Node<>(key, value, aggregator.mapper.applyAsLong(value));
-        return new SequenceTree<>(
-                aggregator, root == null ? added : put(root, added), get(key) == null ? size + 1 : size);
+        int newSize = get(key) == null ? size + 1 : size;
+        return new SequenceTree<>(aggregator, root == null ? added : put(root, added), newSize, editor);
     }
 
     public SequenceTree<V> without(long key) {
-        return root == null || get(key) == null ? this : new SequenceTree<>(aggregator, remove(root, key), size - 1);
+        return root == null || get(key) == null
+                ? this
+                : new SequenceTree<>(aggregator, remove(root, key), size - 1, editor);
     }
 
     private Subtree put(Subtree subtree, Node<V> added) {
@@ -211,7 +233,8 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         int bit = bit(added.key, branch.shift);
         int slot = branch.slot(bit);
         if ((branch.present & bit) != 0) {
-            return replace(branch, slot, put(branch.children[slot], added));
+            long old = branch.children[slot].aggregate;
+            return replace(branch, slot, old, put(branch.children[slot], added));
         }
         Subtree[] children = new Subtree[branch.children.length + 1];
         System.arraycopy(branch.children, 0, children, 0, slot);
@@ -222,7 +245,8 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
                 branch.shift,
                 branch.present | bit,
                 children,
-                aggregator.combine(branch.aggregate, added.aggregate));
+                aggregator.combine(branch.aggregate, added.aggregate),
+                editor);
     }
 
     /** Branches at the highest digit in which the keys differ. */
@@ -233,7 +257,8 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
                 shift,
                 bit(sample, shift) | bit(added.key, shift),
                 sample < added.key ? new Subtree[] {existing, added} : new Subtree[] {added, existing},
-                aggregator.combine(existing.aggregate, added.aggregate));
+                aggregator.combine(existing.aggregate, added.aggregate),
+                editor);
     }
 
     /** The key must be present. */
@@ -243,9 +268,10 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         }
         int bit = bit(key, branch.shift);
         int slot = branch.slot(bit);
+        long old = branch.children[slot].aggregate;
         Subtree rest = remove(branch.children[slot], key);
         if (rest != null) {
-            return replace(branch, slot, rest);
+            return replace(branch, slot, old, rest);
         }
         if (branch.children.length == 2) {
             return branch.children[1 - slot];
@@ -258,20 +284,23 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
                 branch.shift,
                 branch.present & ~bit,
                 children,
-                aggregateAfter(branch, slot, null, children));
+                aggregateAfter(branch, slot, old, aggregator.of(null), children),
+                editor);
     }
 
-    private Branch replace(Branch branch, int slot, Subtree child) {
-        Subtree[] children = branch.children.clone();
-        children[slot] = child;
-        return new Branch(
-                branch.sample, branch.shift, branch.present, children, aggregateAfter(branch, slot, child, children));
+    /** @param old the aggregate of the child before its change */
+    private Branch replace(Branch branch, int slot, long old, Subtree child) {
+        Branch changed = editor != null && branch.editor == editor
+                ? branch
+                : new Branch(
+                        branch.sample, branch.shift, branch.present, branch.children.clone(), branch.aggregate, editor);
+        changed.children[slot] = child;
+        changed.aggregate = aggregateAfter(branch, slot, old, child.aggregate, changed.children);
+        return changed;
     }
 
     /** Reads the other children only if the replaced one held the minimum, because they would miss the cache. */
-    private long aggregateAfter(Branch before, int slot, @Nullable Subtree replacement, Subtree[] children) {
-        long old = before.children[slot].aggregate;
-        long next = aggregator.of(replacement);
+    private long aggregateAfter(Branch before, int slot, long old, long next, Subtree[] children) {
         if (aggregator.sum) {
             return before.aggregate - old + next;
         }

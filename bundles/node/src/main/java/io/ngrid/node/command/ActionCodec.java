@@ -151,7 +151,7 @@ public final class ActionCodec {
             case PUT_WITH_EXPIRY ->
                 new MapAction.PutWithExpiry((MapAction.Put) read(Opcode.PUT, in), in.varint(), in.bool());
             case OFFER_WITH ->
-                new QueueAction.OfferWith(in.string(), in.bytes(), in.bool() ? in.uuid() : null, in.varint());
+                new QueueAction.OfferWith(in.string(), in.slice(), in.bool() ? in.uuid() : null, in.varint());
             case CANCEL_ELEMENT -> new ElementAction.Cancel(in.string(), in.varint());
             case RESTORE_KEYS ->
                 new RestoreAction.AddKeys(in.string(), items(in, key -> new SavedKey(key.uuid(), key.varint())));

@@ -19,14 +19,21 @@ public final class ByteReader {
     public static final long MAX_SEQUENCE = 1L << 62;
 
     private final byte[] buffer;
+    private final int limit;
     private int position;
 
     public ByteReader(byte[] buffer) {
-        this.buffer = buffer;
+        this(Slice.of(buffer));
+    }
+
+    ByteReader(Slice range) {
+        this.buffer = range.data();
+        this.position = range.from();
+        this.limit = range.to();
     }
 
     public int remaining() {
-        return buffer.length - position;
+        return limit - position;
     }
 
     /** Checks that no bytes remain. */
@@ -46,7 +53,7 @@ public final class ByteReader {
 
     /** Reads an unsigned byte. */
     public int u8() {
-        if (position >= buffer.length) {
+        if (position >= limit) {
             throw truncated(1);
         }
         return buffer[position++] & 0xFF;
@@ -234,5 +241,12 @@ public final class ByteReader {
     private IllegalArgumentException truncated(long needed) {
         return new IllegalArgumentException(
                 "cut short at byte " + position + ": " + needed + " needed, " + remaining() + " available");
+    }
+
+    /** Like {@link #bytes}, but shares the buffer. */
+    Slice slice() {
+        int length = length(Integer.MAX_VALUE);
+        position += length;
+        return new Slice(buffer, position - length, position);
     }
 }

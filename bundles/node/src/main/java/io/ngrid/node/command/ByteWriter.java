@@ -79,11 +79,16 @@ public final class ByteWriter {
 
     /** Writes a length-prefixed array. */
     public void bytes(byte[] value) {
-        varint(value.length);
+        slice(Slice.of(value));
+    }
+
+    /** Writes the same format as {@link #bytes}. */
+    void slice(Slice value) {
+        varint(value.length());
         if (buffer != null) {
-            System.arraycopy(value, 0, buffer, position, value.length);
+            System.arraycopy(value.data(), value.from(), buffer, position, value.length());
         }
-        position = Math.addExact(position, value.length);
+        position = Math.addExact(position, value.length());
     }
 
     /** Writes a presence flag, then the array if there is one. */

@@ -22,7 +22,7 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
     private static final byte[] MAGIC = HexFormat.of().parseHex("f84e9c1d6b27e3a5508fd2c47a39b60e");
 
     public static byte[] wrap(byte[] payload, @Nullable String orderingKey, Map<String, String> headers) {
-        if (orderingKey == null && headers.isEmpty() && !hasMagic(payload)) {
+        if (orderingKey == null && headers.isEmpty() && !hasMagic(Slice.of(payload))) {
             return payload;
         }
         byte[] fields = ByteWriter.encode(out -> {
@@ -46,6 +46,10 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
 
     /** Reads the envelope of a body. A malformed one counts as payload. */
     public static Envelope of(byte[] body) {
+        return of(Slice.of(body));
+    }
+
+    public static Envelope of(Slice body) {
         if (!hasMagic(body)) {
             return NONE;
         }
@@ -58,7 +62,7 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
             for (long left = count; left > 0; left--) {
                 headers.put(in.string(), in.string());
             }
-            return new Envelope(orderingKey, Collections.unmodifiableMap(headers), body.length - in.remaining());
+            return new Envelope(orderingKey, Collections.unmodifiableMap(headers), body.length() - in.remaining());
         } catch (IllegalArgumentException e) {
             return NONE;
         }
@@ -82,9 +86,9 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
         return hash == 0 ? 1 : hash;
     }
 
-    private static boolean hasMagic(byte[] body) {
-        return body.length >= MAGIC.length
-                && body[0] == MAGIC[0]
-                && Arrays.equals(body, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
+    private static boolean hasMagic(Slice body) {
+        return body.length() >= MAGIC.length
+                && body.data()[body.from()] == MAGIC[0]
+                && Arrays.equals(body.data(), body.from(), body.from() + MAGIC.length, MAGIC, 0, MAGIC.length);
     }
 }

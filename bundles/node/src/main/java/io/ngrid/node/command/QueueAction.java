@@ -176,14 +176,22 @@ public sealed interface QueueAction extends Action {
     /**
      * Appends one element with options. Returns {@link Result.Offered}.
      *
-     * @param body the payload, in an {@link Envelope} if it has an ordering key or headers
+     * @param element the payload, in an {@link Envelope} if it has an ordering key or headers
      * @param dedupKey the digest of its deduplication key, if any [Q26]
      * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
-    record OfferWith(String queue, byte[] body, @Nullable UUID dedupKey, long delayNanos) implements QueueAction {
+    record OfferWith(String queue, Slice element, @Nullable UUID dedupKey, long delayNanos) implements QueueAction {
+        public OfferWith(String queue, byte[] body, @Nullable UUID dedupKey, long delayNanos) {
+            this(queue, Slice.of(body), dedupKey, delayNanos);
+        }
+
+        public byte[] body() {
+            return element.toArray();
+        }
+
         @Override
         public long bytes() {
-            return body.length;
+            return element.length();
         }
 
         @Override
@@ -200,7 +208,7 @@ public sealed interface QueueAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             out.string(queue);
-            out.bytes(body);
+            out.slice(element);
             out.bool(dedupKey != null);
             if (dedupKey != null) {
                 out.uuid(dedupKey);

@@ -1,46 +1,13 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.command.PackedBodies;
+import io.ngrid.node.command.Slice;
 import io.ngrid.spi.storage.Bodies;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /** A change to the store of element bodies that an entry causes. Queues are identified by their creation index. */
 public sealed interface BodyChange {
     void applyTo(Bodies bodies);
-
-    /** Merges adjacent additions of small bodies, and adjacent releases, because the store has a fixed cost per change. */
-    static List<BodyChange> merged(List<BodyChange> changes) {
-        if (changes.size() < 2) {
-            return changes;
-        }
-        List<BodyChange> merged = new ArrayList<>();
-        for (int from = 0; from < changes.size(); ) {
-            int to = from + 1;
-            while (to < changes.size() && changes.get(to - 1).isContinuedBy(changes.get(to))) {
-                to++;
-            }
-            BodyChange first = changes.get(from);
-            if (to - from > 1 && first instanceof Put put) {
-                merged.add(new PutAll(
-                        put.queue(),
-                        put.sequence(),
-                        PackedBodies.of(changes.subList(from, to).stream()
-                                .map(change -> ((Put) change).body())
-                                .toList())));
-            } else if (first instanceof Release release) {
-                merged.add(new Release(release.queue(), release.first(), ((Release) changes.get(to - 1)).last()));
-            } else {
-                merged.add(first);
-            }
-            from = to;
-        }
-        return merged;
-    }
-
-    default boolean isContinuedBy(BodyChange next) {
-        return false;
-    }
 
     /** Receives new bodies. */
     @FunctionalInterface
@@ -52,26 +19,16 @@ public sealed interface BodyChange {
     default void forEachNew(Sink sink) {}
 
     /** Adds a body. The store takes ownership of the array. */
-    record Put(long queue, long sequence, byte[] body) implements BodyChange {
-        /** Copying a larger body would cost more than its own change. */
-        private static final int MAX_MERGED_BYTES = 4 << 10;
-
-        @Override
-        public boolean isContinuedBy(BodyChange next) {
-            return next instanceof Put put
-                    && put.queue == queue
-                    && put.sequence == sequence + 1
-                    && Math.max(body.length, put.body.length) <= MAX_MERGED_BYTES;
-        }
+    record Put(long queue, long sequence, Slice body) implements BodyChange {
 
         @Override
         public void applyTo(Bodies bodies) {
-            bodies.put(queue, sequence, body);
+            bodies.put(queue, sequence, body.toArray());
         }
 
         @Override
         public void forEachNew(Sink sink) {
-            sink.put(queue, sequence, body);
+            sink.put(queue, sequence, body.toArray());
         }
     }
 
@@ -82,7 +39,13 @@ public sealed interface BodyChange {
     record PutAll(long queue, long first, PackedBodies elements) implements BodyChange {
         @Override
         public void applyTo(Bodies bodies) {
-            bodies.put(queue, first, elements.data(), elements.bounds());
+            int[] bounds = elements.bounds();
+            bodies.put(
+                    queue,
+                    first,
+                    elements.data(),
+                    Arrays.copyOf(bounds, elements.count()),
+                    Arrays.copyOfRange(bounds, 1, bounds.length));
         }
 
         @Override
@@ -95,10 +58,6 @@ public sealed interface BodyChange {
 
     /** Releases the bodies from {@code first} to {@code last} inclusive, which the state no longer references. */
     record Release(long queue, long first, long last) implements BodyChange {
-        @Override
-        public boolean isContinuedBy(BodyChange next) {
-            return next instanceof Release release && release.queue == queue && release.first == last + 1;
-        }
 
         @Override
         public void applyTo(Bodies bodies) {

@@ -65,7 +65,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         List<Long> sequences = new ArrayList<>();
         List<Long> attempts = new ArrayList<>();
         int redelivered = 0;
-        QueueState after = queue;
+        QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
         long receipt = queue.deliveries().totals().receipts() + 1;
         long end = Deadlines.roundUp(now + action.leaseNanos());
         long next = queue.isBlocked() ? Long.MAX_VALUE : queue.readyFrom(0);
@@ -85,6 +85,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (sequences.isEmpty()) {
             return Result.Received.NOTHING;
         }
+        after = action.max() == 1 ? after : after.editing(null);
         execution.store(queue, after.with(after.deliveries().received(redelivered)));
         return new Result.Received(queue.created(), receipt, sequences, attempts);
     }

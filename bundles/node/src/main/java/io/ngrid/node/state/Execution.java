@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
@@ -13,6 +14,7 @@ import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
@@ -27,6 +29,7 @@ import io.ngrid.spi.LogEntry;
 import io.vavr.collection.Map;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +66,9 @@ final class Execution implements Action.Executor {
     private Producers producers;
     private Locks locks;
     private String caller = "";
+
+    /** The queue that the current batch is {@linkplain DeliveryState#editing editing}, if any. */
+    private @Nullable String edited;
 
     /** Hash of the deadline transitions in this entry; 0 if there were none. */
     private long transitions;
@@ -229,6 +235,10 @@ final class Execution implements Action.Executor {
 
     /** The hash of the ordering key in a body, or 0. Below level 8 a body is opaque [U1]. */
     long orderingKey(byte[] body) {
+        return orderingKey(Slice.of(body));
+    }
+
+    long orderingKey(Slice body) {
         return level < FeatureLevel.OFFER_OPTIONS ? 0 : Envelope.of(body).orderingHash();
     }
 
@@ -363,6 +373,7 @@ final class Execution implements Action.Executor {
             }
             for (int i = 0; i < step.count(); i++, sequence++) { // as if each were a separate entry
                 Action action = step.action(i);
+                edit(editableQueue(action));
                 Outcome outcome = isNew ? null : deduplicate(session, sequence, action);
                 if (outcome == null) {
                     Result result = action.execute(this);
@@ -374,8 +385,33 @@ final class Execution implements Action.Executor {
                 Outcome.Part.add(parts, 1, outcome);
             }
         }
+        edit(null);
         sessions = sessions.put(batch.session(), isNew ? session.executed(batch.first(), parts) : session);
         return new Outcome.Batch(batch.first(), parts);
+    }
+
+    /** The queue of an action that comes in long runs, and that never rolls back or reads the queue's previous records. */
+    private static @Nullable String editableQueue(Action action) {
+        return action instanceof QueueAction.OfferWith offer
+                ? offer.queue()
+                : action instanceof DeliveryAction.Ack ack ? ack.delivery().queue() : null;
+    }
+
+    /** Ends the editing of another queue, and begins that of this one unless making room in it could roll back. */
+    private void edit(@Nullable String name) {
+        if (Objects.equals(name, edited)) {
+            return;
+        }
+        setEditor(edited, null);
+        setEditor(name, new Object());
+        edited = name;
+    }
+
+    private void setEditor(@Nullable String name, @Nullable Object editor) {
+        QueueState queue = name == null ? null : queue(name);
+        if (queue != null && queue.settings().fullPolicy() == FullPolicy.REJECT) {
+            queues = queues.put(queue.settings().name(), queue.editing(editor));
+        }
     }
 
     private boolean offerRun(Command.Offers offers) {

@@ -34,14 +34,14 @@ record KeyedOffers(Execution execution, QueueExecution queues, long now) {
         if (earlier != null) {
             return new Result.Offered(Result.Verdict.DUPLICATE, earlier.sequence());
         }
-        long orderingKey = execution.orderingKey(action.body());
+        long orderingKey = execution.orderingKey(action.element());
         Result rejection = action.delayNanos() == 0 ? null : QueueExecution.checkDelay(queue, action.delayNanos());
         rejection = rejection != null ? rejection : checkDedup(key == null ? 0 : 1);
         rejection = rejection != null ? rejection : checkOrdered(orderingKey == 0 ? 0 : 1);
         if (rejection != null) {
             return rejection;
         }
-        QueueState withSpace = queues.withRoom(queue, 1, action.body().length);
+        QueueState withSpace = queues.withRoom(queue, 1, action.bytes());
         if (withSpace == null) {
             return FULL;
         }
@@ -49,12 +49,12 @@ record KeyedOffers(Execution execution, QueueExecution queues, long now) {
         DeliveryRecord record = DeliveryRecord.offered(now, action.delayNanos()).withOrderingKey(orderingKey);
         QueueState after = withSpace.stamped(now);
         after = (record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record))
-                .withSize(sequence, action.body().length);
+                .withSize(sequence, action.element().length());
         if (key != null) {
             after = after.with(
                     after.deliveries().with(after.deliveries().dedup().with(key, sequence, now)));
         }
-        execution.put(new BodyChange.Put(queue.created(), sequence, action.body()));
+        execution.put(new BodyChange.Put(queue.created(), sequence, action.element()));
         execution.store(queue, after);
         return new Result.Offered(Result.Verdict.DONE, sequence);
     }

@@ -9,6 +9,7 @@ import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
@@ -121,7 +122,7 @@ final class QueueExecution implements QueueAction.Handler {
         }
         execution.put(
                 count == 1
-                        ? new BodyChange.Put(queue.created(), before.tail(), elements.get(0))
+                        ? new BodyChange.Put(queue.created(), before.tail(), Slice.of(elements.get(0)))
                         : new BodyChange.PutAll(queue.created(), before.tail(), PackedBodies.of(elements)));
         execution.store(queue, after);
         return new Result.Flag(true);

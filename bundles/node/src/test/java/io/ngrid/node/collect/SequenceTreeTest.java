@@ -33,7 +33,17 @@ class SequenceTreeTest {
         TreeMap<Long, Long> expected = new TreeMap<>();
         SequenceTree<Long> minimum = SequenceTree.empty(Aggregator.min(Long::longValue));
         SequenceTree<Long> sum = SequenceTree.empty(Aggregator.sum(Long::longValue));
+        SequenceTree<Long> earlier = sum;
+        Map<Long, Long> expectedEarlier = Map.of();
         for (int step = 0; step < 600; step++) {
+            if (step % 50 == 0) {
+                Object editor = random.nextBoolean() ? new Object() : null;
+                assertSameMembers(earlier, expectedEarlier);
+                earlier = sum;
+                expectedEarlier = new TreeMap<>(expected);
+                minimum = minimum.editing(editor);
+                sum = sum.editing(editor);
+            }
             long key = key(random, base);
             if (random.nextInt(600) > step) {
                 long value = 1 + random.nextLong(30);

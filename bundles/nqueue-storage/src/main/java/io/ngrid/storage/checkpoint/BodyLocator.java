@@ -41,19 +41,19 @@ final class BodyLocator {
 
     /** Returns null if no large body of the batch was found. */
     @Nullable
-    Origin locate(byte[] data, int[] bounds) {
+    Origin locate(byte[] data, int[] starts, int[] ends) {
         int[] offsets = null;
-        for (int i = 0; i < bounds.length - 1; i++) {
-            int offset = bounds[i + 1] - bounds[i] < largeBodyBytes
+        for (int i = 0; i < starts.length; i++) {
+            int offset = ends[i] - starts[i] < largeBodyBytes
                     ? NOT_FOUND
-                    : data == payload ? bounds[i] : search(data, bounds[i], bounds[i + 1]);
+                    : data == payload ? starts[i] : search(data, starts[i], ends[i]);
             if (offset != NOT_FOUND) {
                 if (offsets == null) {
-                    offsets = new int[bounds.length - 1];
+                    offsets = new int[starts.length];
                     Arrays.fill(offsets, NOT_FOUND);
                 }
                 offsets[i] = offset;
-                position = offset + bounds[i + 1] - bounds[i];
+                position = offset + ends[i] - starts[i];
             }
         }
         return offsets == null ? null : new Origin(index, offsets);

@@ -139,18 +139,18 @@ public final class BodyStore implements Bodies {
 
     @Override
     public void put(long queue, long sequence, byte[] body) {
-        put(queue, sequence, body, new int[] {0, body.length});
+        put(queue, sequence, body, new int[] {0}, new int[] {body.length});
     }
 
     @Override
-    public synchronized void put(long queue, long first, byte[] data, int[] bounds) {
+    public synchronized void put(long queue, long first, byte[] data, int[] starts, int[] ends) {
         Queue to = queues.computeIfAbsent(queue, q -> new Queue(store(q), memoryBytes));
         if (first <= to.lastPut) {
             throw new IllegalStateException(
                     "queue " + queue + ": body " + first + " is not after the last body " + to.lastPut);
         }
-        to.lastPut = first + bounds.length - 2;
-        to.memory.put(first, data, bounds, locator.locate(data, bounds));
+        to.lastPut = first + starts.length - 1;
+        to.memory.put(first, data, starts, ends, locator.locate(data, starts, ends));
     }
 
     @Override

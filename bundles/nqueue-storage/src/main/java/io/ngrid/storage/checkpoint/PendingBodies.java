@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bodies of one queue that are held in memory until the next checkpoint. A batch shares the array it arrived in,
- * which is freed with its last body. Reads are lock-free [C2].
+ * The bodies of one queue that are held in memory until the next checkpoint. A batch shares the array it arrived in
+ * if it fills half of it. The array is freed with the last body. Reads are lock-free [C2].
  */
 final class PendingBodies {
     /** Estimated heap size of a batch, excluding its array. */
@@ -51,7 +51,7 @@ final class PendingBodies {
             long bytes = 0;
             for (int at = (int) (first - chunk.first); at <= last - chunk.first; at++) {
                 if (!chunk.released[at] && chunk.payloadOffset(at) != BodyLocator.NOT_FOUND) {
-                    bytes += chunk.bounds[at + 1] - chunk.bounds[at];
+                    bytes += chunk.ends[at] - chunk.starts[at];
                 }
             }
             return bytes;
@@ -62,7 +62,7 @@ final class PendingBodies {
                 if (!chunk.released[at]) {
                     reader.read(
                             chunk.first + at,
-                            ByteBuffer.wrap(chunk.data, chunk.bounds[at], chunk.bounds[at + 1] - chunk.bounds[at]),
+                            ByteBuffer.wrap(chunk.data, chunk.starts[at], chunk.ends[at] - chunk.starts[at]),
                             chunk.payloadOffset(at));
                 }
             }
@@ -72,22 +72,24 @@ final class PendingBodies {
     private static final class Chunk {
         final long first;
         final byte[] data;
-        final int[] bounds;
+        final int[] starts;
+        final int[] ends;
         final BodyLocator.@Nullable Origin origin;
         private final boolean[] released;
         private int remaining;
 
-        Chunk(long first, byte[] data, int[] bounds, BodyLocator.@Nullable Origin origin) {
+        Chunk(long first, byte[] data, int[] starts, int[] ends, BodyLocator.@Nullable Origin origin) {
             this.origin = origin;
             this.first = first;
             this.data = data;
-            this.bounds = bounds;
-            this.remaining = bounds.length - 1;
+            this.starts = starts;
+            this.ends = ends;
+            this.remaining = starts.length;
             this.released = new boolean[remaining];
         }
 
         long bytes() {
-            return OVERHEAD + data.length + (origin == null ? 5L : 9L) * released.length;
+            return OVERHEAD + data.length + (origin == null ? 9L : 13L) * released.length;
         }
 
         int payloadOffset(int at) {
@@ -100,9 +102,7 @@ final class PendingBodies {
 
         byte[] get(long sequence) {
             int at = (int) (sequence - first);
-            return bounds[at] == 0 && bounds[at + 1] == data.length
-                    ? data
-                    : Arrays.copyOfRange(data, bounds[at], bounds[at + 1]);
+            return starts[at] == 0 && ends[at] == data.length ? data : Arrays.copyOfRange(data, starts[at], ends[at]);
         }
 
         long last() {
@@ -136,10 +136,28 @@ final class PendingBodies {
     }
 
     /** Adds a batch of bodies with consecutive sequences. */
-    void put(long first, byte[] data, int[] bounds, BodyLocator.@Nullable Origin origin) {
-        Chunk chunk = new Chunk(first, data, bounds, origin);
+    void put(long first, byte[] data, int[] starts, int[] ends, BodyLocator.@Nullable Origin origin) {
+        int length = 0;
+        for (int i = 0; i < starts.length; i++) {
+            length += ends[i] - starts[i];
+        }
+        // Otherwise a command that alternates between queues would count towards the memory limit once per element.
+        Chunk chunk = length >= data.length / 2
+                ? new Chunk(first, data, starts, ends, origin)
+                : copy(first, data, starts, ends, length, origin);
         chunks.put(first, chunk);
         bytes.addAndGet(chunk.bytes());
+    }
+
+    private static Chunk copy(
+            long first, byte[] data, int[] starts, int[] ends, int length, BodyLocator.@Nullable Origin origin) {
+        Chunk chunk = new Chunk(first, new byte[length], new int[starts.length], new int[starts.length], origin);
+        for (int i = 0; i < starts.length; i++) {
+            chunk.starts[i] = i == 0 ? 0 : chunk.ends[i - 1];
+            chunk.ends[i] = chunk.starts[i] + ends[i] - starts[i];
+            System.arraycopy(data, starts[i], chunk.data, chunk.starts[i], ends[i] - starts[i]);
+        }
+        return chunk;
     }
 
     private @Nullable Chunk findChunk(long sequence) {

@@ -18,7 +18,7 @@ class BodyLocatorTest {
     }
 
     private BodyLocator.@Nullable Origin locate(String body) {
-        return locator.locate(body.getBytes(UTF_8), new int[] {0, body.length()});
+        return locator.locate(body.getBytes(UTF_8), new int[] {0}, new int[] {body.length()});
     }
 
     @Test
@@ -31,7 +31,7 @@ class BodyLocatorTest {
 
     @Test
     void usesTheBoundsOfBodiesThatShareThePayloadAndSkipsSmallOnes() {
-        BodyLocator.Origin origin = locator.locate(applying("..abcdefgh"), new int[] {2, 5, 7, 10});
+        BodyLocator.Origin origin = locator.locate(applying("..abcdefgh"), new int[] {2, 5, 7}, new int[] {5, 7, 10});
         assertThat(origin.index()).isEqualTo(9);
         assertThat(origin.offsets()).containsExactly(2, BodyLocator.NOT_FOUND, 7);
     }

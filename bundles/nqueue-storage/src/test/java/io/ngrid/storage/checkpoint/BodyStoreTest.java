@@ -8,8 +8,10 @@ import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -166,5 +168,16 @@ class BodyStoreTest {
         assertThat(store.memoryBytes()).isZero();
         FrozenBounds end = freeze(21);
         assertThat(live(store.write(end, queue -> sequence -> false))).isZero();
+    }
+
+    @Test
+    void countsACommandThatAlternatesBetweenQueuesOnlyOnce() {
+        byte[] command = new byte[100_000];
+        new Random(1).nextBytes(command);
+        for (int i = 0; i < 100; i++) {
+            store.put(i % 2, 1 + i / 2, command, new int[] {i * 1_000}, new int[] {i * 1_000 + 990});
+        }
+        assertThat(store.memoryBytes()).isBetween(99_000L, 120_000L);
+        assertThat(store.read(1, 2)).isEqualTo(Arrays.copyOfRange(command, 3_000, 3_990));
     }
 }

@@ -28,16 +28,17 @@ public interface Bodies {
     void put(long queue, long sequence, byte[] body);
 
     /**
-     * Like {@link #put(long, long, byte[])}, for consecutive elements whose bodies are packed into one array.
+     * Like {@link #put(long, long, byte[])}, for consecutive elements whose bodies are in one array.
      *
      * @param queue the queue's creation index
      * @param first the first element's sequence
-     * @param data the array; the store takes ownership and retains all of it while it needs any body
-     * @param bounds the start offset of each body, followed by the end offset of the last
+     * @param data the array; the store may retain all of it while it needs any body
+     * @param starts the start offset of each body
+     * @param ends the end offset of each body, exclusive
      */
-    default void put(long queue, long first, byte[] data, int[] bounds) {
-        for (int i = 0; i < bounds.length - 1; i++) {
-            put(queue, first + i, Arrays.copyOfRange(data, bounds[i], bounds[i + 1]));
+    default void put(long queue, long first, byte[] data, int[] starts, int[] ends) {
+        for (int i = 0; i < starts.length; i++) {
+            put(queue, first + i, Arrays.copyOfRange(data, starts[i], ends[i]));
         }
     }
 

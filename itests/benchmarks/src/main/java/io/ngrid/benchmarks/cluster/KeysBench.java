@@ -4,6 +4,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
+import io.ngrid.benchmarks.LoadGenerator;
 import io.ngrid.benchmarks.Rounds;
 import io.ngrid.benchmarks.Table;
 import io.ngrid.benchmarks.Workspace;
@@ -27,7 +28,9 @@ public final class KeysBench {
     private static final int IN_FLIGHT = 1_000;
     private static final int RECEIVERS = 4;
     private static final int RECEIVE_BATCH = 100;
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int WARM_UP_ROUNDS = 6;
+    private static final int THREADS = 16;
+    private static final Duration BLOCKING_ROUND = Duration.ofMillis(500);
 
     private final int elements;
     private final int rounds;
@@ -39,6 +42,7 @@ public final class KeysBench {
 
     public Table run(Path out) throws Exception {
         Path directory = Workspace.empty(out.resolve("keys"));
+        Rounds<String> blockingOffers = new Rounds<>();
         Rounds<String> offers = new Rounds<>();
         Rounds<String> receives = new Rounds<>();
         try (NGridCluster cluster = new NGridCluster(directory, Ports.free(3))) {
@@ -48,10 +52,12 @@ public final class KeysBench {
                     DistributedQueue<byte[]> queue = cluster.queue(kind + round);
                     double offered = offer(queue, kind.equals("keys"), round);
                     double received = receive(queue);
+                    double blocking = offerBlocking(queue, kind.equals("keys"));
                     cluster.deleteQueue(
                             queue.name()); // or its remembered keys would slow the checkpoints of the next plain round
                     if (round >= 0) {
                         offers.add(kind, offered);
+                        blockingOffers.add(kind, blocking);
                         receives.add(kind, received);
                     }
                 }
@@ -62,6 +68,7 @@ public final class KeysBench {
         }
         Table table = new Table(
                 "Elements of 1 KiB per second; medians of " + rounds + " rounds", "", "plain", "with keys", "ratio");
+        row(table, "offer, 16 threads", blockingOffers);
         row(table, "offer, 1,000 in flight", offers);
         row(table, "receive and acknowledge", receives);
         return table;
@@ -75,6 +82,25 @@ public final class KeysBench {
                 Table.number(rates.ratio("keys", "plain")));
     }
 
+    private static OfferOptions keys(String unique, long number) {
+        return OfferOptions.NONE.withDeduplicationKey(unique).withOrderingKey("account-" + number % ORDERING_KEYS);
+    }
+
+    private static double offerBlocking(DistributedQueue<byte[]> queue, boolean keyed) throws Exception {
+        LoadGenerator.Outcome outcome = new LoadGenerator(THREADS, BLOCKING_ROUND).run((thread, number) -> {
+            byte[] element = new byte[ELEMENT_BYTES];
+            boolean added = keyed
+                    ? queue.offer(element, keys(thread + ":" + number, number * THREADS + thread))
+                                    .status()
+                            == OfferResult.Status.ADDED
+                    : queue.offer(element);
+            if (!added) {
+                throw new IllegalStateException("offer " + number + " of thread " + thread + " was not added");
+            }
+        });
+        return outcome.calls() * 1e9 / outcome.nanos();
+    }
+
     private double offer(DistributedQueue<byte[]> queue, boolean keyed, int round) throws InterruptedException {
         Semaphore permits = new Semaphore(IN_FLIGHT);
         AtomicInteger added = new AtomicInteger();
@@ -82,13 +108,8 @@ public final class KeysBench {
         for (int i = 0; i < elements; i++) {
             permits.acquire();
             byte[] element = new byte[ELEMENT_BYTES];
-            CompletableFuture<?> call = keyed
-                    ? queue.offerAsync(
-                            element,
-                            OfferOptions.NONE
-                                    .withDeduplicationKey(round + "-" + i)
-                                    .withOrderingKey("account-" + i % ORDERING_KEYS))
-                    : queue.offerAsync(element);
+            CompletableFuture<?> call =
+                    keyed ? queue.offerAsync(element, keys(round + "-" + i, i)) : queue.offerAsync(element);
             var unused = call.whenComplete((result, error) -> {
                 if (result instanceof OfferResult offer ? offer.status() == OfferResult.Status.ADDED : error == null) {
                     added.incrementAndGet();

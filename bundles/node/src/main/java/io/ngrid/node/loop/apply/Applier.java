@@ -2,7 +2,7 @@ package io.ngrid.node.loop.apply;
 
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.state.ApplyResult;
-import io.ngrid.node.state.BodyChange;
+import io.ngrid.node.state.BodyChanges;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.LogEntry;
@@ -74,7 +74,7 @@ public final class Applier {
 
             ApplyResult applied = next.apply(entry);
             bodies.applying(entry);
-            BodyChange.merged(applied.bodies()).forEach(change -> change.applyTo(bodies));
+            BodyChanges.apply(applied.bodies(), bodies);
             next = applied.state();
             changes.addAll(applied.changes());
             hashes[count++] = next.hash();

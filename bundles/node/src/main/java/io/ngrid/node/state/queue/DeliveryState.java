@@ -195,4 +195,22 @@ public record DeliveryState(
     public @Nullable Node<DeliveryRecord> nextTimed(long sequence) {
         return records.ceiling(sequence, DeliveryRecord.NO_DEADLINE - 1);
     }
+
+    /**
+     * {@linkplain SequenceTree#editing Edits} the records and keys in place, until the editor is set to null. Meanwhile, each change
+     * invalidates the records and keys of the previous state, but not its counts, deadlines or ready elements.
+     */
+    DeliveryState editing(@Nullable Object editor) {
+        return new DeliveryState(
+                early,
+                records.editing(editor),
+                held,
+                totals,
+                expiredBelow,
+                offerTimes,
+                sizes,
+                paused,
+                new OrderingKeys(ordering.keys().editing(editor), ordering.size(), ordering.released()),
+                new DedupKeys(dedup.byAge().editing(editor), dedup.shift()));
+    }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyLog implements Iterable<DedupKeys.Entry> {
     static final KeyLog EMPTY = new KeyLog(SequenceTree.empty(), SequenceTree.empty(), 0, 0, 0);
 
-    private static final int CHUNK_ENTRIES = 16;
+    private static final int CHUNK_ENTRIES = 8;
     private static final int FIELDS = 4;
 
     /** At the limit of two million keys, a bucket has about 250. */
@@ -42,6 +42,10 @@ public final class KeyLog implements Iterable<DedupKeys.Entry> {
         this.first = first;
         this.end = end;
         this.salt = salt;
+    }
+
+    KeyLog editing(@Nullable Object editor) {
+        return new KeyLog(chunks.editing(editor), buckets.editing(editor), first, end, salt);
     }
 
     int size() {

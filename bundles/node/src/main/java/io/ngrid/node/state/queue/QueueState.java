@@ -386,4 +386,9 @@ public record QueueState(
         }
         return after;
     }
+
+    /** See {@link DeliveryState#editing}. */
+    public QueueState editing(@Nullable Object editor) {
+        return with(deliveries.editing(editor));
+    }
 }
