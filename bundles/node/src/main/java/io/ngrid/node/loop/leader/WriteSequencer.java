@@ -57,12 +57,17 @@ final class WriteSequencer {
         }
     }
 
-    /** Proposes a batch as one entry, unless one of its writes has to be held, rejected or served as a read. */
+    /**
+     * Proposes a batch as one entry, unless one of its writes has to be held or rejected, or all can be served as reads. A poll of an
+     * empty queue costs nothing in an entry that is written anyway, whereas a read would give each other write an entry of its own.
+     */
     void write(Member from, Request.Batch batch, GridState state) {
         Command.Batch command = batch.command();
         SessionWrites session = session(command.session(), command.floor());
         boolean inOrder = !session.reading && command.first() > session.readUpTo;
-        if (!inOrder || !command.steps().stream().allMatch(step -> canPropose(step.action(0), state))) {
+        if (!inOrder
+                || command.steps().stream().anyMatch(step -> admission.check(state, step.action(0), false) != null)
+                || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
             batch.writes().forEach(write -> write(from, write, state));
         } else if (gate.admitOrQueue(from, batch)) {
             byte[] payload = session.readEmpty.isEmpty()
@@ -78,10 +83,6 @@ final class WriteSequencer {
         SessionWrites session = sessions.computeIfAbsent(id, key -> new SessionWrites());
         session.advanceFloor(floor);
         return session;
-    }
-
-    private boolean canPropose(Action action, GridState state) {
-        return admission.check(state, action, false) == null && !looksEmpty(action, state);
     }
 
     /** Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1]. */

@@ -65,17 +65,30 @@ class BatchesTest {
     /** [L1] Proposing it would cost an entry, and idle consumers poll constantly. */
     @Test
     void pollOfAnEmptyQueueIsStillARead() {
-        leader.writeBatch(1, poll(), offer("a"));
-        assertThat(leader.proposed()).isEmpty();
+        leader.writeBatch(1, poll(), poll());
         leader.confirm();
-        leader.commit();
+        leader.confirm();
+        assertThat(leader.proposed()).isEmpty();
         assertThat(leader.responses())
-                .containsExactly(
-                        new Response.ReadEmpty(SESSION, 1),
-                        new Response.Executed(SESSION, 2, new Result.Flag(true), List.of()));
+                .containsExactly(new Response.ReadEmpty(SESSION, 1), new Response.ReadEmpty(SESSION, 2));
         leader.writeBatch(3, offer("b"), offer("c"));
         leader.commit();
         assertThat(leader.responses()).containsExactly(results(3, 2, new Result.Flag(true)));
+    }
+
+    /** A worker that keeps up with a producer on its node sends such batches constantly. */
+    @Test
+    void pollOfAnEmptyQueueDoesNotSplitABatchOfWrites() {
+        leader.writeBatch(1, poll(), offer("a"), offer("b"));
+        assertThat(leader.proposed()).hasSize(1);
+        leader.commit();
+        assertThat(leader.responses())
+                .containsExactly(new Response.Results(
+                        SESSION,
+                        1,
+                        List.of(
+                                new Outcome.Part(1, new Outcome.Executed(new Result.Polled(3, List.of()))),
+                                new Outcome.Part(2, new Outcome.Executed(new Result.Flag(true))))));
     }
 
     @Test
