@@ -37,7 +37,7 @@
 
     <!-- The bundles that consumers import are versioned separately, because a new api jar restarts every consumer. -->
     <ngrid.api.version>1.6.0</ngrid.api.version>
-    <ngrid.services.version>1.5.0</ngrid.services.version>
+    <ngrid.services.version>1.6.0</ngrid.services.version>
     <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
 
     <!-- Runtime -->

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>ngrid-services</artifactId>
-  <version>1.5.0</version>
+  <version>1.6.0</version>
 
   <name>NGrid :: Services</name>
   <description>Registers the DistributedQueue and DistributedMap services</description>
