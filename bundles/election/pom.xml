@@ -14,6 +14,12 @@
   <name>NGrid :: Election</name>
   <description>Leader election: heartbeats, epochs, votes and leadership transfer</description>
 
+  <properties>
+    <!-- The random schedules mostly compare records, which is slow without the optimizing compiler. -->
+    <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC</ngrid.test.jvmOptions>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

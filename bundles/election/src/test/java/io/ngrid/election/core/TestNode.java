@@ -41,6 +41,10 @@ final class TestNode {
 
     final List<ElectionEffect> effects = new ArrayList<>();
     private @Nullable ElectionCore core;
+
+    /** The core's view after its last event. Building one costs more than handling most events. */
+    private @Nullable ElectionView view;
+
     private boolean closing;
     private final Map<Integer, Integer> connections = new HashMap<>();
     private final List<ElectionEvent> deferred = new ArrayList<>();
@@ -84,10 +88,12 @@ final class TestNode {
                         false),
                 cluster.random,
                 now);
+        view = core.view();
     }
 
     void stop() {
         core = null;
+        view = null;
         paused = false;
         connections.clear();
         deferred.clear();
@@ -109,7 +115,7 @@ final class TestNode {
     }
 
     ElectionView view() {
-        return core.view();
+        return view;
     }
 
     ElectionCore core() {
@@ -186,9 +192,10 @@ final class TestNode {
             answer(received.from(), fetch);
             return;
         }
-        long before = core.view().epoch();
+        long before = view.epoch();
         List<ElectionEffect> pending = core.handle(event, now);
-        if (core.view().epoch() < before) {
+        view = core.view();
+        if (view.epoch() < before) {
             throw new AssertionError(this + ": the epoch went back from " + before);
         }
         long lag = 0;
@@ -200,7 +207,7 @@ final class TestNode {
             lag += perform(effect, lag);
         }
         if (core != null && replicates && follows(event)) {
-            log = cluster.node(TestCluster.number(core.view().leader())).log;
+            log = cluster.node(TestCluster.number(view.leader())).log;
             handle(new ElectionEvent.LogChanged(log, 0, 0), now);
         }
     }
@@ -208,10 +215,9 @@ final class TestNode {
     private boolean follows(ElectionEvent event) {
         return event instanceof ElectionEvent.Received received
                 && received.message() instanceof Heartbeat
-                && received.from().node().equals(core.view().leader())
-                && core.view().role() == Role.FOLLOWER
-                && cluster.node(TestCluster.number(received.from().node())).log.epoch()
-                        == core.view().epoch()
+                && received.from().node().equals(view.leader())
+                && view.role() == Role.FOLLOWER
+                && cluster.node(TestCluster.number(received.from().node())).log.epoch() == view.epoch()
                 && !cluster.node(TestCluster.number(received.from().node())).log.equals(log);
     }
 
@@ -310,7 +316,7 @@ final class TestNode {
 
     @Override
     public String toString() {
-        return "node-" + number + (core == null ? " down" : paused ? " paused" : " " + core.view()) + " durable "
-                + durable + " log " + log;
+        return "node-" + number + (core == null ? " down" : paused ? " paused" : " " + view) + " durable " + durable
+                + " log " + log;
     }
 }
