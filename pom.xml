@@ -92,6 +92,7 @@
     <argLine/>
 
     <ngrid.compiler.nullaway>ERROR</ngrid.compiler.nullaway>
+    <ngrid.compiler.tests>javac</ngrid.compiler.tests>
   </properties>
 
   <dependencyManagement>
@@ -454,12 +455,16 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
-                <!-- Tests pass null on purpose. -->
+                <!--
+                  Tests pass null on purpose, so they need no NullAway. This compiler loads Error Prone once per build instead of once per
+                  module, which halves the compile time, but it cannot load NullAway.
+                -->
+                <compilerId>${ngrid.compiler.tests}</compilerId>
+                <annotationProcessorPaths combine.self="override"/>
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:deprecation,unchecked</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -662,6 +667,40 @@
       <properties>
         <ngrid.test.jvm>${ngrid.test.java}</ngrid.test.jvm>
       </properties>
+    </profile>
+    <profile>
+      <!-- A profile, so that the demo does not download the linter. -->
+      <id>lint-tests</id>
+      <activation>
+        <property>
+          <name>!demo</name>
+        </property>
+      </activation>
+      <properties>
+        <ngrid.compiler.tests>javac-with-errorprone</ngrid.compiler.tests>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <dependencies>
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <version>2.15.0</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- ./mvnw -Ddemo builds only the product, without tests and linters, and runs the demo. -->
