@@ -37,7 +37,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     static final Duration LONG = Timeouts.HANG.multipliedBy(2);
     static final int NODES = 3;
 
-    private static final List<String> SMALL = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    static final List<String> SMALL = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private final int size;
     private final List<String> jvmOptions;
@@ -143,6 +143,8 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         String peers = Arrays.stream(configuredPeers.getOrDefault(number, all))
                 .mapToObj(other -> "127.0.0.1:" + ports[other - 1])
                 .collect(Collectors.joining(","));
+        List<String> options = new ArrayList<>(jvmOptions);
+        options.addAll(release == Release.CURRENT ? ClassArchive.options() : List.of("-cp", release.classPath()));
         try {
             PlainProcess node = new PlainProcess(
                     "node-" + number,
@@ -151,7 +153,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
                     directory,
                     release,
                     launchers.getOrDefault(number, List.of()),
-                    jvmOptions);
+                    options);
             nodes.put(number, node);
             started.add(node);
             return node;

@@ -34,6 +34,7 @@ final class PlainProcess {
     private final Process process;
     private final List<String> output = new ArrayList<>();
 
+    /** The JVM options must include the class path of the release. */
     PlainProcess(
             String id,
             int port,
@@ -52,8 +53,6 @@ final class PlainProcess {
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
                 "-Dplain.release=" + release,
-                "-cp",
-                release.classPath(),
                 PlainNode.class.getName(),
                 id,
                 String.valueOf(port),
