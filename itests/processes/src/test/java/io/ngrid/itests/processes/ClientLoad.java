@@ -56,7 +56,7 @@ final class ClientLoad {
         String suffix = "-" + node.id() + "-" + runs.size();
         Run run = new Run(node, suffix);
         runs.add(run);
-        node.send("produce " + cluster.path(run.offered()) + " 1 1000000 2 0");
+        node.send("produce " + cluster.path(run.offered()) + " 1 1000000 " + Workload.PACE_MILLIS + " 0");
         node.send("consume " + cluster.path(run.taken()));
         node.send("count " + cluster.path(run.counted()));
         if (jobs) {

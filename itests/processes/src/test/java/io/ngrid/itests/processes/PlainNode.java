@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  *                                             and acknowledges them; see AckingConsumer
  * counts                                      prints "counts OFFERED ACKNOWLEDGED REMAINING" for the queue
  * put LEDGER                                  puts 1, 2, 3 ... under one key of a map
- * count LEDGER                                likewise, with the ledger's name as the key
+ * count LEDGER                                likewise, but paced, and with the ledger's name as the key
  * fill COUNT                                  puts COUNT other entries into the map, then prints FILLED
  * get LEDGER                                  reads the key of put, and records when each read started
  * answered                                    prints "answered COUNT": completed calls, excluding fill

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
 
 /** The load threads of a {@link PlainNode} and their ledgers. */
 final class Workload {
+    /** The pause between the calls of a background load. Without one, it starves the nodes that the test is waiting for. */
+    static final int PACE_MILLIS = 20;
+
     private static final String KEY = "number";
     private static final int FILL_BATCH_SIZE = 2_000;
 
@@ -112,18 +115,18 @@ final class Workload {
     }
 
     void put(String file) throws IOException {
-        put(file, KEY);
+        put(file, KEY, 0);
     }
 
     void count(String file) throws IOException {
-        put(file, Path.of(file).getFileName().toString());
+        put(file, Path.of(file).getFileName().toString(), PACE_MILLIS);
     }
 
-    private void put(String file, String key) throws IOException {
+    private void put(String file, String key, int pauseMillis) throws IOException {
         LedgerWriter ledger = new LedgerWriter(file);
         start(() -> {
             DistributedMap<String, String> puts = map.get();
-            for (int n = 1; !stopped(0); n++) {
+            for (int n = 1; !stopped(pauseMillis); n++) {
                 String number = String.valueOf(n);
                 timedCall(ledger, number, () -> {
                     puts.put(key, number);

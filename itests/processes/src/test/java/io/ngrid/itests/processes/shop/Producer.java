@@ -34,7 +34,7 @@ public final class Producer {
     @SuppressWarnings("FutureReturnValueIgnored") // the test notices a producer that has ended
     void activate() {
         Journal.ACTIVATED.add("producer");
-        executor.scheduleWithFixedDelay(this::offer, 0, 100, TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(this::offer, 0, 250, TimeUnit.MILLISECONDS);
     }
 
     @Deactivate
