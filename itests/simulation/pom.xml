@@ -15,8 +15,12 @@
   <description>Deterministic simulation of whole clusters</description>
 
   <properties>
-    <!-- Simulated runs are long enough for the optimizing compiler. -->
-    <ngrid.test.jvmOptions>-Xmx512m</ngrid.test.jvmOptions>
+    <!--
+      Simulated runs are long enough for the optimizing compiler, but compiling them is a large part of the time. So it inlines less, and
+      one JVM runs all tests. SimulationTest uses every processor by itself.
+    -->
+    <ngrid.test.jvmOptions>-Xms768m -Xmx768m -XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</ngrid.test.jvmOptions>
+    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>

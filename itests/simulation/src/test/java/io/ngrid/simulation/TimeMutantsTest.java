@@ -7,6 +7,8 @@ import io.ngrid.testkit.MutationCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +20,13 @@ class TimeMutantsTest {
     @TempDir
     Path directory;
 
+    @Test
+    void everyMutantStillMatchesTheSources() {
+        assertThat(mutants())
+                .allSatisfy(mutation -> assertThat(mutation.mutant().sources()).isNotEmpty());
+    }
+
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("mutants")
     void detectsMutant(MutationCase mutant) throws IOException {

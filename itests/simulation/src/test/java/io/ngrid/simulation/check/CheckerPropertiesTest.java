@@ -44,7 +44,7 @@ class CheckerPropertiesTest {
         List<Finding> findings = Checker.check(history);
         Statistics.collect(accepted, findings.isEmpty());
         if (accepted) {
-            assertThat(findings).as(text(history)).isEmpty();
+            assertThat(findings).as(() -> text(history)).isEmpty();
         }
     }
 
@@ -52,7 +52,7 @@ class CheckerPropertiesTest {
         boolean accepted = BruteForce.accepts(history);
         Statistics.collect(accepted);
         List<Finding> findings = Checker.check(history);
-        assertThat(findings.isEmpty()).as(text(history) + findings).isEqualTo(accepted);
+        assertThat(findings.isEmpty()).as(() -> text(history) + findings).isEqualTo(accepted);
     }
 
     private static String text(History history) {
