@@ -14,6 +14,11 @@
   <name>NGrid :: Node</name>
   <description>One node: event loop, queue and map state machines, client proxies, embedded start</description>
 
+  <properties>
+    <!-- Most modules wait for this one, and its longest tests wait for timeouts and leases. -->
+    <forkCount>4</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

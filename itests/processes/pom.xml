@@ -14,6 +14,11 @@
   <name>NGrid :: Integration tests :: Processes</name>
   <description>Tests with nodes in separate processes</description>
 
+  <properties>
+    <!-- These tests spend much of their time waiting for timeouts and leases. -->
+    <forkCount>3</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>
@@ -259,6 +264,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- This order starts the longest classes early, and is the same on every file system. -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
             <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>

@@ -8,10 +8,13 @@ import io.ngrid.demo.KarafInstance;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -57,9 +60,20 @@ final class ConsoleCluster implements BeforeEachCallback, AfterEachCallback, Aft
     }
 
     private void layOut() throws IOException {
-        nodes = karafs.assembly("greetings").instances();
-        for (KarafInstance node : nodes) {
-            node.enableHttp(Ports.free(1)[0]);
+        // Not KarafNodes.assembly: it picks random ports, as the demo does, which boots at the same time.
+        int[] meshPorts = Ports.free(3);
+        String peers =
+                Arrays.stream(meshPorts).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(", "));
+        nodes = new ArrayList<>();
+        for (int meshPort : meshPorts) {
+            String id = "node-" + (nodes.size() + 1);
+            int[] ports = Ports.free(4);
+            KarafInstance node = karafs.add(new KarafInstance(
+                    KarafNodes.DISTRIBUTION, karafs.directory().resolve(id), id, ports[0], ports[1], ports[2]));
+            nodes.add(node);
+            node.enableHttp(ports[3]);
+            node.edit("io.ngrid.node.cfg", Map.of("node.id", id, "port", "" + meshPort, "peers", peers));
+            node.edit("io.ngrid.queue-greetings.cfg", Map.of("name", "greetings", "codec", "string"));
             // A test must know the leader, so leadership must not move by itself.
             node.edit("io.ngrid.node.cfg", Map.of("handback", "off"));
             for (String user : List.of("viewer", "manager", "admin", "nobody")) {

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The Karaf processes of a test. They are killed when the test ends, and their logs are printed if it failed. */
 final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
+    static final Path DISTRIBUTION =
+            Path.of("../../karaf-assembly/target/assembly").toAbsolutePath().normalize();
+
     private final List<KarafInstance> instances = new ArrayList<>();
     private Path directory = Path.of("");
 
@@ -61,8 +64,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
 
     /** Three instances of the NGrid distribution. */
     KarafCluster assembly(String queue) throws IOException {
-        KarafCluster cluster = new KarafCluster(
-                Path.of("../../karaf-assembly/target/assembly").toAbsolutePath().normalize(), directory);
+        KarafCluster cluster = new KarafCluster(DISTRIBUTION, directory);
         cluster.layOut(3, queue);
         cluster.instances().forEach(this::add);
         return cluster;
