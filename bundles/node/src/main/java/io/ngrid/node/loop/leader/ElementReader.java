@@ -184,11 +184,9 @@ public final class ElementReader {
                 return true;
             } catch (UnfinishedException e) {
                 loop.execute(() -> defer(this::finishOnReader, e));
-            } catch (
-                    StorageException
-                            e) { // The apply lane releases bodies in the middle of a task and publishes the new state
-                                 // at its end, so queue
-                // the failure after that task.
+            } catch (StorageException e) {
+                // The apply lane releases bodies in the middle of a task and publishes the new state at its end, so
+                // queue the failure after that task.
                 apply.execute(() -> loop.execute(() -> failed.accept(e)));
             }
             return false;

@@ -78,8 +78,10 @@ final class ReadAhead {
             page.continued = page.continued
                     || pageAt(queue, page.last + 1) != null
                     || load(queue, page.last + 1, 2 * page.requestedBytes);
-            if (sequence == page.last) {
-                remove(page);
+            // This page stays, because elements with ordering keys are requested slightly out of order.
+            Page previous = sequence == page.last ? pageAt(queue, page.first - 1) : null;
+            if (previous != null) {
+                remove(previous);
             }
         }
         return body;
@@ -111,8 +113,8 @@ final class ReadAhead {
         if (!loading.add(queue)) {
             return false;
         }
-        // Each queue needs room for two pages, which take up to twice their size on the heap.
-        long share = maxBytes / (4L * Math.max(loading.size(), byQueue.size()));
+        // Each queue needs room for three pages, which take up to twice their size on the heap.
+        long share = maxBytes / (6L * Math.max(loading.size(), byQueue.size()));
         long bytes = Math.max(MIN_PAGE_BYTES, Math.min(wantedBytes, Math.min(share, MAX_PAGE_BYTES)));
         reader.execute(() -> {
             Map<Long, byte[]> found = bodies.readAhead(queue, from, bytes);

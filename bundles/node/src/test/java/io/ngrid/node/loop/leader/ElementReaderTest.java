@@ -91,6 +91,25 @@ class ElementReaderTest {
     }
 
     @Test
+    void aDrainThatIsSlightlyOutOfOrderReadsEachPageOnce() {
+        MemoryBodies onDisk = new MemoryBodies();
+        onDisk.inMemory = false;
+        onDisk.size = 1_024;
+        ElementReader bodies = new ElementReader(onDisk, reader, apply, loop);
+        bodies.read(1, List.of(1L), 1, found -> {}, e -> {});
+        runAll();
+        for (long block = 2; block < 10_000; block += 20) {
+            for (long sequence = block + 19; sequence >= block; sequence--) {
+                bodies.read(1, List.of(sequence), 1, found -> {}, e -> {});
+                runAll();
+            }
+        }
+        assertThat(onDisk.bytesRead)
+                .as("only the first element was read by itself")
+                .isEqualTo(1_024);
+    }
+
+    @Test
     void aReadAwaitsThePageThatIsBeingLoaded() {
         MemoryBodies onDisk = new MemoryBodies();
         onDisk.inMemory = false;
