@@ -31,7 +31,10 @@ public final class SustainedBench {
 
     private static final long WARM_UP_ROUND_MILLIS = 1_500;
 
-    private static final long SHORT_WARM_UP_DIVISOR = 10;
+    /** By how much the limit for the warm-up is shorter for other systems, and for a cluster that ran an earlier row. */
+    private static final long PEER_DIVISOR = 5;
+
+    private static final long LATER_ROW_DIVISOR = 10;
 
     /** A cluster counts as warm once fewer JIT compilers than this are active on average. On two processors, NGrid needs about a minute to get there, and runs at half its rate after 20 seconds. */
     private static final double WARM_COMPILERS = 0.4;
@@ -143,8 +146,8 @@ public final class SustainedBench {
     private void warmUp(Clusters clusters, Setup setup, Row.Round round) throws Exception {
         Trial trial = trial(clusters, setup, Math.min(WARM_UP_ROUND_MILLIS, pace.roundMillis()));
         boolean isNew = warmed.add(setup);
-        long end = nowMillis()
-                + (isNew && setup.isNGrid() ? pace.warmMillis() : pace.warmMillis() / SHORT_WARM_UP_DIVISOR);
+        long divisor = !isNew ? LATER_ROW_DIVISOR : setup.isNGrid() ? 1 : PEER_DIVISOR;
+        long end = nowMillis() + pace.warmMillis() / divisor;
         int quietRounds = 0;
         while (quietRounds < (isNew ? 2 : 1) && nowMillis() < end) {
             Sample sample = round.run(trial);
