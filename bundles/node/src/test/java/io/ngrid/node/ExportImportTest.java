@@ -219,8 +219,8 @@ class ExportImportTest {
                 "line 1: queue name 'a b' is not allowed",
                 "{\"queue\":\"q\",\"codec\":\"string\",\"capacity\":1,\"elements\":0,\"fullPolicy\":\"drop\"}",
                 "fullPolicy = drop is not allowed: reject, drop-oldest",
-                "{\"queue\":\"q\",\"codec\":\"kryo\",\"level\":9,\"elements\":0}",
-                "q needs feature level 9, and the cluster",
+                "{\"queue\":\"q\",\"codec\":\"kryo\",\"level\":99,\"elements\":0}",
+                "q needs feature level 99, and the cluster",
                 "{\"map\":\"m\",\"keyCodec\":\"kryo\",\"valueCodec\":\"string\",\"level\":1,\"keyLevel\":0}",
                 "map m would not find its entries");
         try (NGridNode node = NGridNodes.start(config("first"))) {

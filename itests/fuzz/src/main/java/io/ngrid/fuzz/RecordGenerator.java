@@ -1,5 +1,6 @@
 package io.ngrid.fuzz;
 
+import io.ngrid.node.command.Slice;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
@@ -60,6 +61,7 @@ final class RecordGenerator {
             Class<?>[] permitted = type.getPermittedSubclasses();
             return generate(permitted[random.nextInt(permitted.length)], depth + 1);
         }
+
         if (!type.isRecord()) {
             throw new InvalidValue();
         }
@@ -93,6 +95,8 @@ final class RecordGenerator {
             return random.nextBoolean();
         } else if (type == byte[].class) {
             return Mutator.randomBytes(random.nextInt(20), random);
+        } else if (type == Slice.class) {
+            return Slice.of(Mutator.randomBytes(random.nextInt(20), random));
         } else if (type == String.class) {
             return TEXTS.get(random.nextInt(TEXTS.size()));
         } else if (type == UUID.class) {

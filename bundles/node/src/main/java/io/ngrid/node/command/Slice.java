@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // equals compares the content
 public record Slice(byte[] data, int from, int to) {
+    public Slice {
+        Objects.checkFromToIndex(from, to, data.length);
+    }
+
     public static Slice of(byte[] bytes) {
         return new Slice(bytes, 0, bytes.length);
     }

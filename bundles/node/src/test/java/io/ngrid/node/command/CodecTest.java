@@ -151,6 +151,7 @@ class CodecTest {
         assertThat(actual)
                 .usingRecursiveComparison()
                 .withEqualsForType(PackedBodies::equals, PackedBodies.class)
+                .withEqualsForType(Slice::equals, Slice.class)
                 .isEqualTo(expected);
     }
 }

@@ -8,6 +8,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.Samples;
+import io.ngrid.node.command.Slice;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ class ClientCodecTest {
         assertThat(decoded)
                 .usingRecursiveComparison()
                 .withEqualsForType(PackedBodies::equals, PackedBodies.class)
+                .withEqualsForType(Slice::equals, Slice.class)
                 .isEqualTo(request);
     }
 
