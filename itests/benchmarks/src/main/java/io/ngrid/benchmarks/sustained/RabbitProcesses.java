@@ -40,12 +40,10 @@ final class RabbitProcesses extends Nodes {
             """;
 
     /** With the default of 32 unconfirmed commands per channel, flow control would throttle the single publisher. */
-private static final String ADVANCED = "[{rabbit, [{quorum_commands_soft_limit, 256}]}].\n";
+    private static final String ADVANCED = "[{rabbit, [{quorum_commands_soft_limit, 256}]}].\n";
 
-/** The nodes share the processors, so their schedulers are not bound to any, and do not busy-wait. */
-private static final String SCHEDULERS = "+stbt u +sbwt none +sbwtdcpu none +sbwtdio none";
-
-
+    /** The nodes share the processors, so their schedulers are not bound to any, and do not busy-wait. */
+    private static final String SCHEDULERS = "+stbt u +sbwt none +sbwtdcpu none +sbwtdio none";
 
     /** The syslog library opens a socket even though nothing logs to it. */
     private static final String SYSLOG = "-syslog protocol {rfc3164,udp,[{ip,{127,0,0,1}}]}";

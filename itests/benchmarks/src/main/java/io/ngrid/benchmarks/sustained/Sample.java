@@ -13,19 +13,29 @@ import io.ngrid.benchmarks.sustained.node.Outcome;
  * @param checkpoints checkpoints on NGrid's leader, or NaN for other systems
  * @param diskReads bytes that were not read from the page cache
  */
-record Sample(Outcome outcome, long wallNanos, long cpuNanos, long otherCpuNanos, long compiledMillis, double checkpoints, long diskReads) {
+record Sample(
+        Outcome outcome,
+        long wallNanos,
+        long cpuNanos,
+        long otherCpuNanos,
+        long compiledMillis,
+        double checkpoints,
+        long diskReads) {
     static final Sample NONE = new Sample(Outcome.NONE, 0, 0, 0, 0, 0, 0);
 
     /** The average number of JIT compilers that were active. */
-double compilers() { return compiledMillis * 1e6 / wallNanos; }
+    double compilers() {
+        return compiledMillis * 1e6 / wallNanos;
+    }
 
-Sample plus(Sample other) {
+    Sample plus(Sample other) {
         return new Sample(
                 outcome.plus(other.outcome),
                 wallNanos + other.wallNanos,
                 cpuNanos + other.cpuNanos,
                 otherCpuNanos + other.otherCpuNanos,
-                compiledMillis + other.compiledMillis, checkpoints + other.checkpoints,
+                compiledMillis + other.compiledMillis,
+                checkpoints + other.checkpoints,
                 diskReads + other.diskReads);
     }
 }

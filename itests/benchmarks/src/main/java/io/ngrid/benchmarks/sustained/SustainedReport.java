@@ -34,7 +34,7 @@ final class SustainedReport {
                 sample -> sample.cpuNanos() / 1e3 / sample.outcome().total()),
         BUSY("busy processors", sample -> sample.cpuNanos() / (double) sample.wallNanos()),
         COMPILING("active compilers", Sample::compilers),
-OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wallNanos());
+        OTHERS("busy with others", sample -> sample.otherCpuNanos() / (double) sample.wallNanos());
 
         private final String title;
         private final ToDoubleFunction<Sample> value;

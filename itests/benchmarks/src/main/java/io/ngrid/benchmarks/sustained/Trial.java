@@ -107,7 +107,7 @@ record Trial(Clusters clusters, Nodes nodes, long millis, int backlog, long fixe
         clusters.awaitIdle();
         double checkpoints = nodes.checkpoints();
         long compiled = nodes.compiledMillis();
-long diskReads = nodes.diskReads();
+        long diskReads = nodes.diskReads();
         long allCpu = allCpuNanos();
         long cpu = nodes.cpuNanos();
         long start = System.nanoTime();
@@ -119,7 +119,8 @@ long diskReads = nodes.diskReads();
                 wall,
                 used,
                 Math.max(0, allCpuNanos() - allCpu - used),
-                nodes.compiledMillis() - compiled, nodes.checkpoints() - checkpoints,
+                nodes.compiledMillis() - compiled,
+                nodes.checkpoints() - checkpoints,
                 nodes.diskReads() - diskReads);
         nodes.ask(Command.VERIFY, arguments[0]);
         nodes.checkRound();
