@@ -32,6 +32,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checkpoints that leave large element bodies in the log. */
 class SharedBodiesTest {
@@ -255,7 +257,9 @@ class SharedBodiesTest {
         long first = Long.parseLong(link.replaceAll(".*/|[.]body", ""));
         String body = new String(GroupModel.body(1, first), ISO_8859_1);
         model.disk.flipBit(link, new String(model.disk.content(link), ISO_8859_1).indexOf(body), 0);
-        assertThatThrownBy(() -> model.group.bodies().read(1, first)).isInstanceOf(CorruptionException.class);
+        assertThatThrownBy(() -> model.group.bodies().read(1, first))
+                .isInstanceOf(CorruptionException.class)
+                .hasMessageContaining(link);
         model.storage.close();
         assertThat(verify(model.disk))
                 .filteredOn(file -> file.verdict() != Verdict.OK)
@@ -263,6 +267,7 @@ class SharedBodiesTest {
                 .containsExactly(link.replace(".body", ".seg"), link);
 
         model.disk.delete(link);
+        assertThat(verify(model.disk)).noneMatch(file -> file.verdict() == Verdict.LEFT_OVER);
         assertThatThrownBy(() -> model.recover(model.disk))
                 .isInstanceOf(CorruptionException.class)
                 .hasMessageContaining(link)
@@ -292,6 +297,17 @@ class SharedBodiesTest {
         assertThat(model.disk.files())
                 .filteredOn(file -> file.endsWith(".log"))
                 .allMatch(file -> model.disk.content(file).length == SEGMENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGrowingSegmentIsNotTornAfterAClose(boolean idle) throws IOException {
+        loadUntilASegmentGrows();
+        if (idle) {
+            model.seal();
+        }
+        model.storage.close();
+        assertThat(verify(model.disk)).allMatch(file -> file.verdict() == Verdict.OK);
     }
 
     @Test

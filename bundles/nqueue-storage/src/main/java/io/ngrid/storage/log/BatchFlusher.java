@@ -244,12 +244,13 @@ final class BatchFlusher {
      * @throws StorageException if an fsync fails, in which case the node must not reopen the log [D1]
      */
     void sealEnd() {
-        if (sealed) {
-            return;
-        }
         try {
-            writer.sealEnd();
-            sealed = true;
+            if (!sealed) {
+                writer.sealEnd();
+                sealed = true;
+            }
+            writer.allocateRest(); // a short file would be reported as torn
+
         } catch (IOException e) {
             LOG.warn("event=seal_failed directory={} reason=\"{}\"", root, Printable.message(e.getMessage()));
         }

@@ -133,7 +133,6 @@ final class LogWriter {
         boolean fits = records.offset() + 2L * Records.HEADER <= current.header.size();
         records.add(fits ? Records.SEAL : Records.ROLL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         records.drain();
-        allocate(Long.MAX_VALUE); // a short file would be reported as torn
     }
 
     /**
@@ -206,6 +205,10 @@ final class LogWriter {
         }
     }
 
+    void allocateRest() throws IOException {
+        allocate(Long.MAX_VALUE);
+    }
+
     private boolean isBulk() {
         return load.isBulk() && !files.isLowSpace();
     }
@@ -231,7 +234,7 @@ final class LogWriter {
         if (records.offset() + size + Records.HEADER <= current.header.size()) {
             return;
         }
-        allocate(Long.MAX_VALUE); // only the last segment may be short
+        allocateRest(); // only the last segment may be short
         LogSegment next = files.next(current, size, isBulk()); // first, so that a full disk changes nothing [D3]
         records.add(Records.ROLL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         write();

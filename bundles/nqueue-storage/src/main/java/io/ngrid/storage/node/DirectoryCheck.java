@@ -238,6 +238,9 @@ public final class DirectoryCheck {
             ok(path, "elements", content.elements(), listed.length(), note);
         });
         String link = SplicedLayout.linkPath(path);
+        if (!seen.contains(path)) {
+            add(path, "elements", 0, 0, Verdict.UNREAD, "needs " + link);
+        }
         boolean intact = results.get(results.size() - 1).verdict() == Verdict.OK;
         check(link, SHARED_BODIES, () -> {
             if (!seen.contains(link) && disk.exists(link)) {
@@ -245,7 +248,7 @@ public final class DirectoryCheck {
                         link,
                         SHARED_BODIES,
                         0,
-                        size(link),
+                        0, // counted with the segment
                         intact ? Verdict.OK : Verdict.UNREAD,
                         intact ? "" : "the damage to " + path + " may be in this file");
             }

@@ -30,7 +30,7 @@ public final class ListedElements {
             int crc = 0;
             for (long at = SegmentHeader.BYTES; at < listed.length(); at += reader.size()) {
                 if (!reader.read(at) || reader.previousCrc() != crc) {
-                    throw new CorruptionException(segment.path(), at, "invalid record");
+                    throw segment.corruption(at, "invalid record");
                 }
                 crc = reader.crc();
                 if (reader.kind() == Records.ELEMENT && reader.index() >= from && reader.index() < to) {

@@ -152,7 +152,7 @@ public final class QueueSegment {
                 end += footer ? reader.size() : 0;
             }
             if (end != listed.length()) {
-                throw new CorruptionException(segment.path, tail.offset(), "invalid record");
+                throw segment.corruption(tail.offset(), "invalid record");
             }
             if (listed.live() > segment.count) {
                 throw new CorruptionException(
@@ -416,7 +416,7 @@ public final class QueueSegment {
         long at = offsets.floor(sequence, SegmentHeader.BYTES);
         while (at < length) {
             if (!reader.read(at)) {
-                throw new CorruptionException(path, at, "invalid record while seeking element " + sequence);
+                throw corruption(at, "invalid record while seeking element " + sequence);
             }
             if (reader.kind() == Records.ELEMENT && reader.index() >= sequence) {
                 return reader.index() == sequence ? reader.payload() : null;
@@ -442,7 +442,7 @@ public final class QueueSegment {
                 if (!found.isEmpty()) {
                     return maxBytes;
                 }
-                throw new CorruptionException(path, at, "invalid record while reading from element " + fromSequence);
+                throw corruption(at, "invalid record while reading from element " + fromSequence);
             }
             if (reader.kind() == Records.ELEMENT && reader.index() >= fromSequence) {
                 size += reader.size(); // includes the header, so that empty elements count too
@@ -476,6 +476,17 @@ public final class QueueSegment {
                 next = element.sequence + 1;
             }
         }
+    }
+
+    /** A record's checksum cannot tell which file of a spliced segment is damaged. */
+    CorruptionException corruption(long offset, String detail) {
+        return new CorruptionException(
+                path,
+                offset,
+                spliced == null
+                        ? detail
+                        : detail + "; the offset includes the bodies in " + SplicedLayout.linkPath(path)
+                                + ", which may be the damaged file");
     }
 
     /** Truncates and syncs the file. An unsynced file would have to stay open. */
