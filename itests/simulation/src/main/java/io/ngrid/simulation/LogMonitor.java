@@ -59,6 +59,7 @@ final class LogMonitor {
 
     private long lostFrom = Long.MAX_VALUE;
     private @Nullable Configuration latest;
+    private long latestEpoch;
     private final Set<Configuration> configurations = new HashSet<>();
     private int installs;
 
@@ -310,14 +311,18 @@ final class LogMonitor {
         return index;
     }
 
-    private void recordConfiguration(Configuration configuration) {
-        latest = configuration;
+    private void recordConfiguration(ShadowLog leader, Configuration configuration) {
+        // A leader that was paused may not know that it has been deposed.
+        if (latest == null || !latest.cluster().equals(configuration.cluster()) || leader.leaderEpoch >= latestEpoch) {
+            latest = configuration;
+            latestEpoch = leader.leaderEpoch;
+        }
         configurations.add(configuration);
     }
 
     void committed(ShadowLog copy, long index, Configuration configuration) {
         if (copy.leaderEpoch > 0) { // a follower's configuration may be stale
-            recordConfiguration(configuration);
+            recordConfiguration(copy, configuration);
         }
         monitor.require(
                 index >= copy.commitIndex && index <= copy.staged.end(),
@@ -377,7 +382,7 @@ final class LogMonitor {
 
     void answerable(ShadowLog copy, long index, Configuration configuration) {
         if (copy.leaderEpoch > 0) {
-            recordConfiguration(configuration);
+            recordConfiguration(copy, configuration);
         }
         monitor.require(
                 copy.staged.epoch(index) == copy.epoch,

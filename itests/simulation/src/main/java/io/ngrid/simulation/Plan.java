@@ -173,8 +173,8 @@ record Plan(
         return nodes - Math.max(quorums().election(), quorums().replication());
     }
 
-    /** Whether values are large enough to fill the log, and checkpoints may leave them there. */
+    /** Whether values are large enough to fill the log, and checkpoints may leave them there. With small bounds, such values would only build up a backlog. */
     boolean sharesBodies() {
-        return seed > LAST_SEED_WITHOUT_KEYS && seed % 2 == 1;
+        return seed > LAST_SEED_WITHOUT_KEYS && seed % 2 == 1 && !variations.contains(Variation.SMALL_BOUNDS);
     }
 }
