@@ -250,7 +250,6 @@ final class BatchFlusher {
                 sealed = true;
             }
             writer.allocateRest(); // a short file would be reported as torn
-
         } catch (IOException e) {
             LOG.warn("event=seal_failed directory={} reason=\"{}\"", root, Printable.message(e.getMessage()));
         }

@@ -190,7 +190,10 @@ final class LogWriter {
         }
     }
 
-    /** Preallocates part of the next segment once the current one is half full. */
+    /**
+     * Preallocates more of a growing segment, and part of the next one once the current one is half full. Under bulk
+     * load it only prepares a recycled file.
+     */
     void preallocate(long writtenBytes) throws IOException {
         load.flushed(writtenBytes);
         if (!isBulk()) {

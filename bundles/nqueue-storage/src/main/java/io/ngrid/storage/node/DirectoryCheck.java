@@ -41,9 +41,9 @@ public final class DirectoryCheck {
 
     private static final String NOTE_IGNORED = "ignored by the node";
 
-    /** Marks a node that was forced to continue without its quorum [M7]. */
     private static final String SHARED_BODIES = "bodies in a log segment";
 
+    /** Marks a node that was forced to continue without its quorum [M7]. */
     private static final String RECOVERED = "recovered";
 
     /** The node bundle replaces this file at any time through the temporary one, and checks it when it reads it. */
