@@ -294,6 +294,8 @@
             <executions>
               <execution>
                 <id>second-jdk</id>
+                <!-- Early, while other modules still run: these two classes would leave a processor idle at the end. -->
+                <phase>pre-integration-test</phase>
                 <goals>
                   <goal>integration-test</goal>
                   <goal>verify</goal>

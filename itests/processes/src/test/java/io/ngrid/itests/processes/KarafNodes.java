@@ -66,12 +66,17 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     KarafCluster assembly(String queue) throws IOException {
         KarafCluster cluster = new KarafCluster(DISTRIBUTION, directory);
         cluster.layOut(3, queue);
-        cluster.instances().forEach(this::add);
+        for (KarafInstance instance : cluster.instances()) {
+            add(instance);
+        }
         return cluster;
     }
 
     /** Registers an instance that the test has created. */
-    KarafInstance add(KarafInstance instance) {
+    KarafInstance add(KarafInstance instance) throws IOException {
+        // Generating an RSA key takes a second, and every SSH command would parse the completion script.
+        instance.edit("org.apache.karaf.shell.cfg", Map.of("algorithm", "EC", "keySize", "256"));
+        Files.deleteIfExists(instance.base().resolve("etc/scripts/shell.completion.script"));
         instance.runOn(Path.of(System.getProperty("ngrid.karaf.java.home")));
         instances.add(instance);
         return instance;

@@ -18,13 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Three containers of the distribution, two of which run the example producer and consumer. First the leader gets
- * SIGKILL, then all three nodes simultaneously, each time with elements in flight.
+ * Three containers of the distribution, two of which run the example producer and consumer. All get SIGKILL simultaneously, with elements in
+ * flight. {@link DemoIT} kills only the leader.
  */
 class KarafNodesIT {
     private static final String QUEUE = "orders";
     private static final String TARGET = "(ngrid.queue=" + QUEUE + ")";
     private static final int THREADS = 4;
+    private static final int MESSAGES = 1_000;
     private static final Duration LONG = PlainCluster.LONG;
 
     @RegisterExtension
@@ -35,7 +36,7 @@ class KarafNodesIT {
     private KarafInstance consumer;
 
     @Test
-    void leaderKilledUnderLoadAndThenAllNodes() throws IOException {
+    void allNodesKilledUnderLoad() throws IOException {
         cluster = karafs.assembly(QUEUE);
         cluster.start();
         cluster.awaitLeader(up -> {});
@@ -46,71 +47,59 @@ class KarafNodesIT {
         producer = followers.get(0);
         consumer = followers.get(1);
 
-        startLoad("first", 1_000);
-        awaitOffered("first", THREADS * 1_000 / 3);
-        leader.kill();
-        leader.start();
-        assertDelivered("first", 0);
-
-        startLoad("second", 1_500);
-        awaitOffered("second", THREADS * 1_500 / 3);
+        startLoad();
+        await().atMost(LONG)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> read(offered()).elements("ok").size() > THREADS * MESSAGES / 3);
         Signal.KILL.send(
                 cluster.instances().stream().mapToLong(KarafInstance::pid).toArray());
         cluster.instances().forEach(KarafInstance::kill);
         cluster.start();
-        assertDelivered("second", 1);
+        assertDelivered();
     }
 
     /**
      * Edits the examples' configuration files. The producer starts only after the consumer has opened its new ledger.
      */
-    private void startLoad(String name, int messages) throws IOException {
-        consumer.edit(
-                "io.ngrid.example.consumer.cfg",
-                Map.of("queue.target", TARGET, "ledger", taken(name).toString()));
-        await().atMost(LONG).until(() -> Files.exists(taken(name)));
+    private void startLoad() throws IOException {
+        consumer.edit("io.ngrid.example.consumer.cfg", Map.of("queue.target", TARGET, "ledger", taken().toString()));
+        await().atMost(LONG).until(() -> Files.exists(taken()));
         producer.edit(
                 "io.ngrid.example.producer.cfg",
                 Map.of(
                         "queue.target",
                         TARGET,
                         "producer",
-                        name,
+                        "first",
                         "threads",
                         "" + THREADS,
                         "messages",
-                        "" + messages,
+                        "" + MESSAGES,
                         "pause",
                         "2",
                         "ledger",
-                        offered(name).toString()));
-    }
-
-    private void awaitOffered(String name, int elements) {
-        await().atMost(LONG)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> read(offered(name)).elements("ok").size() > elements);
+                        offered().toString()));
     }
 
     /**
      * Asserts that each thread's elements arrived once and in order. One element may be lost per poll with unknown
-     * outcome, and per poll in flight in a killed consumer.
+     * outcome, and one by the poll that was in flight in the killed consumer.
      */
-    private void assertDelivered(String name, int consumersKilled) {
-        await().atMost(LONG).until(() -> read(offered(name)).elements("end").size() == THREADS);
+    private void assertDelivered() {
+        await().atMost(LONG).until(() -> read(offered()).elements("end").size() == THREADS);
         cluster.awaitLeader(up -> {});
         for (KarafInstance instance : cluster.instances()) {
             await().atMost(LONG).until(() -> isDrained(instance));
         }
         // The consumer may not have recorded the last element yet.
         await().atMost(LONG).untilAsserted(() -> {
-            Comparison soFar = Comparison.of(read(offered(name)), read(taken(name)));
-            assertThat(soFar.lost()).isLessThanOrEqualTo(soFar.unknownPolls() + consumersKilled);
+            Comparison soFar = Comparison.of(read(offered()), read(taken()));
+            assertThat(soFar.lost()).isLessThanOrEqualTo(soFar.unknownPolls() + 1);
         });
 
-        Comparison comparison = Comparison.of(read(offered(name)), read(taken(name)));
-        System.out.println(name + ": " + comparison + " unknown offers=" + comparison.unknownOffers()
-                + " unknown polls=" + comparison.unknownPolls() + " consumers killed=" + consumersKilled);
+        Comparison comparison = Comparison.of(read(offered()), read(taken()));
+        System.out.println(comparison + " unknown offers=" + comparison.unknownOffers() + " unknown polls="
+                + comparison.unknownPolls());
         assertThat(comparison.duplicated()).isZero();
         assertThat(comparison.reordered()).isZero();
 
@@ -122,12 +111,12 @@ class KarafNodesIT {
         return queue != null && Long.valueOf(0).equals(queue.get("Size"));
     }
 
-    private Path offered(String name) {
-        return karafs.directory().resolve(name + ".offered");
+    private Path offered() {
+        return karafs.directory().resolve("offered");
     }
 
-    private Path taken(String name) {
-        return karafs.directory().resolve(name + ".taken");
+    private Path taken() {
+        return karafs.directory().resolve("taken");
     }
 
     private static Ledger read(Path file) {

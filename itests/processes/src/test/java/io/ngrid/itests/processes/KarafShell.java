@@ -14,7 +14,9 @@ import org.apache.sshd.client.auth.password.UserAuthPasswordFactory;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.kex.DHGClient;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 
 /** Runs Karaf shell commands over SSH, as {@code bin/client} does, but without starting a JVM for each. */
@@ -31,6 +33,8 @@ final class KarafShell {
         client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
         client.setUserAuthFactories(List.of(UserAuthPasswordFactory.INSTANCE));
+        // The default curve takes several times as long without the optimizing compiler.
+        client.setKeyExchangeFactories(List.of(DHGClient.newFactory(BuiltinDHFactories.ecdhp256)));
         client.start();
         return client;
     }

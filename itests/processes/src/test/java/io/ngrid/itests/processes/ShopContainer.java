@@ -29,9 +29,7 @@ final class ShopContainer {
     }
 
     static ConditionFactory eventually() {
-        return await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(250))
-                .atMost(Timeouts.HANG);
+        return await().pollDelay(Duration.ZERO).atMost(Timeouts.HANG);
     }
 
     /** The bundle has the imports that bnd derives from the API of ea0598a1 and from its Kryo. */
