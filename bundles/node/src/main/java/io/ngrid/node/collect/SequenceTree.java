@@ -334,6 +334,9 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return new Iterator<>() {
             private @Nullable Node<V> next = ceiling(key);
 
+            /** The lowest branch above the last entry that needed a search. Its other entries need none from the root. */
+            private @Nullable Branch near;
+
             @Override
             public boolean hasNext() {
                 return next != null;
@@ -345,8 +348,20 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
                 if (current == null) {
                     throw new NoSuchElementException();
                 }
-                next = current.key == Long.MAX_VALUE ? null : ceiling(current.key + 1);
+                next = current.key == Long.MAX_VALUE ? null : after(current.key);
                 return current;
+            }
+
+            private @Nullable Node<V> after(long previous) {
+                Node<V> found = near == null ? null : ceiling(near, previous + 1, Long.MAX_VALUE);
+                if (found == null) {
+                    found = ceiling(previous + 1);
+                    for (Subtree at = root; found != null && at instanceof Branch branch; ) {
+                        near = branch;
+                        at = branch.children[branch.slot(bit(found.key, branch.shift))];
+                    }
+                }
+                return found;
             }
         };
     }

@@ -10,12 +10,17 @@ public sealed interface Outcome {
      * references elements or is a no-op.
      */
     default boolean isSelfContained() {
+        if (this instanceof Batch batch) {
+            for (Part part : batch.parts()) {
+                if (!part.outcome().isSelfContained()) {
+                    return false;
+                }
+            }
+            return true;
+        }
         return this instanceof Executed executed
-                        && executed.result().elements().isEmpty()
-                        && !executed.result().isNoOp()
-                || this instanceof Batch batch
-                        && batch.parts().stream()
-                                .allMatch(part -> part.outcome().isSelfContained());
+                && executed.result().elements().isEmpty()
+                && !executed.result().isNoOp();
     }
 
     /** The session is open. */

@@ -341,7 +341,7 @@ final class PreservedState {
     }
 
     private static OrderingKeys.Key ordering(GridState state, String key) {
-        return keyed(state).deliveries().ordering().keys().get(hash(key));
+        return keyed(state).deliveries().ordering().get(hash(key));
     }
 
     private static long hash(String key) {

@@ -501,8 +501,8 @@ public final class Mutants {
                     "80",
                     "an element overtakes the only other one of its ordering key",
                     NODE + "state/queue/QueueState.java",
-                    "deliveries.ordering().keys().get(record.orderingKey()) != null",
-                    "java.util.Optional.ofNullable(deliveries.ordering().keys().get(record.orderingKey())).filter(key -> !key.blocked().isEmpty()).isPresent()"),
+                    "deliveries.ordering().get(record.orderingKey()) != null",
+                    "java.util.Optional.ofNullable(deliveries.ordering().get(record.orderingKey())).filter(key -> !key.blocked().isEmpty()).isPresent()"),
             Mutant.of(
                     "81",
                     "a deduplication key is forgotten up to a second early",

@@ -197,8 +197,8 @@ public record DeliveryState(
     }
 
     /**
-     * {@linkplain SequenceTree#editing Edits} the records and keys in place, until the editor is set to null. Meanwhile, each change
-     * invalidates the records and keys of the previous state, but not its counts, deadlines or ready elements.
+     * {@linkplain SequenceTree#editing Edits} the records and ordering keys in place, until the editor is set to null. Meanwhile, each change
+     * invalidates those of the previous state, but not its counts, deadlines or ready elements.
      */
     DeliveryState editing(@Nullable Object editor) {
         return new DeliveryState(
@@ -211,6 +211,6 @@ public record DeliveryState(
                 sizes,
                 paused,
                 new OrderingKeys(ordering.keys().editing(editor), ordering.size(), ordering.released()),
-                new DedupKeys(dedup.byAge().editing(editor), dedup.shift()));
+                dedup);
     }
 }

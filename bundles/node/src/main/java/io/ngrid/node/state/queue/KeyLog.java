@@ -1,161 +1,145 @@
 package io.ngrid.node.state.queue;
 
-import io.ngrid.node.collect.SequenceTree;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.Objects;
+import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.UUID;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deduplication keys in the order of their offers, with a hash index. Both consist of small arrays of numbers, which take 40
- * bytes per key and spare the garbage collector. Immutable; equality is by entries.
+ * Deduplication keys in the order of their offers, as runs that are merged as in a log-structured merge tree. A new key thus reads only the
+ * runs' filters, which stay in the processor's cache, and takes 40 bytes in arrays that the garbage collector need not trace. Immutable;
+ * equality is by entries.
  */
 public final class KeyLog implements Iterable<DedupKeys.Entry> {
-    static final KeyLog EMPTY = new KeyLog(SequenceTree.empty(), SequenceTree.empty(), 0, 0, 0);
+    static final KeyLog EMPTY = new KeyLog(new KeyRun[0], KeyRun.EMPTY, 0, 0, 0);
 
-    private static final int CHUNK_ENTRIES = 8;
-    private static final int FIELDS = 4;
+    /** The size of the smallest indexed run, and the number of equal runs that are merged. */
+    private static final int FAN_IN = 8;
 
-    /** At the limit of two million keys, a bucket has about 250. */
-    private static final int BUCKET_BITS = 13;
+    /** Bounds the time of a merge, and the memory that the removed entries of the first run retain. */
+    private static final int MAX_RUN = 32_768;
 
-    private static final long LOW_HALF = 0xFFFF_FFFFL;
+    /** Oldest first, so their sizes never increase. */
+    private final KeyRun[] runs;
 
-    /** The entries, numbered consecutively, by their number divided by {@link #CHUNK_ENTRIES}. */
-    private final SequenceTree<long[]> chunks;
+    /** The newest entries, fewer than {@link #FAN_IN}. */
+    private final KeyRun open;
 
-    /** For each entry, oldest first: 32 bits of its hash, and the low 32 bits of its number. */
-    private final SequenceTree<long[]> buckets;
+    /** The number of removed entries at the start of the first run. */
+    private final int removed;
 
-    private final long first;
-    private final long end;
+    private final int size;
 
     /** The time of the first entry ever added. It keeps callers from choosing keys that fill one bucket. */
     private final long salt;
 
-    private KeyLog(SequenceTree<long[]> chunks, SequenceTree<long[]> buckets, long first, long end, long salt) {
-        this.chunks = chunks;
-        this.buckets = buckets;
-        this.first = first;
-        this.end = end;
+    private KeyLog(KeyRun[] runs, KeyRun open, int removed, int size, long salt) {
+        this.runs = runs;
+        this.open = open;
+        this.removed = removed;
+        this.size = size;
         this.salt = salt;
     }
 
-    KeyLog editing(@Nullable Object editor) {
-        return new KeyLog(chunks.editing(editor), buckets.editing(editor), first, end, salt);
-    }
-
     int size() {
-        return (int) (end - first);
+        return size;
     }
 
     DedupKeys.@Nullable Entry get(UUID key) {
-        long hash = hash(key, salt);
-        long[] bucket = buckets.get(bucketOf(hash));
-        for (int i = 0; bucket != null && i < bucket.length; i++) {
-            if (bucket[i] >>> Integer.SIZE == (hash & LOW_HALF)) {
-                DedupKeys.Entry entry = entry(first + ((bucket[i] - first) & LOW_HALF));
-                if (entry.key().equals(key)) {
-                    return entry;
-                }
-            }
+        long hash = KeyRun.hash(key.getMostSignificantBits(), key.getLeastSignificantBits(), salt);
+        int run = runs.length;
+        int position = open.scan(key);
+        while (position < 0 && run > 0) {
+            position = runs[--run].find(key, hash);
         }
-        return null;
+        return position < (run == 0 ? removed : 0) ? null : run(run).entry(position);
     }
 
     /** The log must not be empty. */
     long oldestTime() {
-        return chunk(first)[offset(first) + 3];
+        return run(0).time(removed);
     }
 
     /** Appends an entry whose key is not present. */
     KeyLog with(DedupKeys.Entry entry) {
-        long[] chunk = offset(end) == 0 ? new long[FIELDS] : Arrays.copyOf(chunk(end), offset(end) + FIELDS);
-        int at = offset(end);
-        chunk[at] = entry.key().getMostSignificantBits();
-        chunk[at + 1] = entry.key().getLeastSignificantBits();
-        chunk[at + 2] = entry.sequence();
-        chunk[at + 3] = entry.time();
-
-        long newSalt = size() == 0 ? entry.time() : salt;
-        long hash = hash(entry.key(), newSalt);
-        long[] old = buckets.get(bucketOf(hash));
-        long[] bucket = old == null ? new long[1] : Arrays.copyOf(old, old.length + 1);
-        bucket[bucket.length - 1] = hash << Integer.SIZE | (end & LOW_HALF);
-        return new KeyLog(
-                chunks.with(end / CHUNK_ENTRIES, chunk), buckets.with(bucketOf(hash), bucket), first, end + 1, newSalt);
+        long newSalt = size == 0 ? entry.time() : salt;
+        KeyRun last = open.with(entry);
+        if (last.size() < FAN_IN) {
+            return new KeyLog(runs, last, removed, size + 1, newSalt);
+        }
+        int kept = runs.length;
+        int total = FAN_IN;
+        while (total < MAX_RUN && kept >= FAN_IN - 1 && runs[kept - (FAN_IN - 1)].size() == total) {
+            kept -= FAN_IN - 1;
+            total *= FAN_IN;
+        }
+        List<KeyRun> parts = new ArrayList<>(Arrays.asList(runs).subList(kept, runs.length));
+        parts.add(last);
+        KeyRun[] merged = Arrays.copyOf(runs, kept + 1);
+        merged[kept] = KeyRun.merge(parts, newSalt);
+        return new KeyLog(merged, KeyRun.EMPTY, removed, size + 1, newSalt);
     }
 
     /** The log must not be empty. */
     KeyLog withoutOldest() {
-        if (size() == 1) {
+        if (size == 1) {
             return EMPTY;
         }
-        long number = bucketOf(hash(entry(first).key(), salt));
-        long[] bucket = Objects.requireNonNull(buckets.get(number));
-        return new KeyLog(
-                offset(first + 1) == 0 ? chunks.without(first / CHUNK_ENTRIES) : chunks,
-                bucket.length == 1
-                        ? buckets.without(number)
-                        : buckets.with(number, Arrays.copyOfRange(bucket, 1, bucket.length)),
-                first + 1,
-                end,
-                salt);
+        return removed + 1 < run(0).size()
+                ? new KeyLog(runs, open, removed + 1, size - 1, salt)
+                : new KeyLog(Arrays.copyOfRange(runs, 1, runs.length), open, 0, size - 1, salt);
     }
 
-    private DedupKeys.Entry entry(long number) {
-        long[] chunk = chunk(number);
-        int at = offset(number);
-        return new DedupKeys.Entry(new UUID(chunk[at], chunk[at + 1]), chunk[at + 2], chunk[at + 3]);
-    }
-
-    private long[] chunk(long number) {
-        return Objects.requireNonNull(chunks.get(number / CHUNK_ENTRIES));
-    }
-
-    private static int offset(long number) {
-        return (int) (number % CHUNK_ENTRIES) * FIELDS;
-    }
-
-    private static long bucketOf(long hash) {
-        return hash >>> (Long.SIZE - BUCKET_BITS);
-    }
-
-    private static long hash(UUID key, long salt) {
-        return mix(mix(key.getMostSignificantBits() ^ salt) ^ key.getLeastSignificantBits());
-    }
-
-    private static long mix(long value) {
-        long product = value * 0x9E37_79B9_7F4A_7C15L;
-        return product ^ product >>> Integer.SIZE;
+    private KeyRun run(int number) {
+        return number < runs.length ? runs[number] : open;
     }
 
     @Override
     public Iterator<DedupKeys.Entry> iterator() {
-        return entries().iterator();
+        return new Iterator<>() {
+            private int run;
+            private int position = removed;
+
+            @Override
+            public boolean hasNext() {
+                return position < run(run).size();
+            }
+
+            @Override
+            public DedupKeys.Entry next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                DedupKeys.Entry entry = run(run).entry(position++);
+                if (run < runs.length && position == runs[run].size()) {
+                    run++;
+                    position = 0;
+                }
+                return entry;
+            }
+        };
     }
 
-    private Stream<DedupKeys.Entry> entries() {
-        return LongStream.range(first, end).mapToObj(this::entry);
+    private List<DedupKeys.Entry> entries() {
+        return StreamSupport.stream(spliterator(), false).toList();
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other == this
-                || (other instanceof KeyLog log
-                        && entries().toList().equals(log.entries().toList()));
+        return other == this || (other instanceof KeyLog log && entries().equals(log.entries()));
     }
 
     @Override
     public int hashCode() {
-        return entries().toList().hashCode();
+        return entries().hashCode();
     }
 
     @Override
     public String toString() {
-        return entries().toList().toString();
+        return entries().toString();
     }
 }

@@ -20,6 +20,16 @@ public record OrderingKeys(SequenceTree<Key> keys, int size, List<Long> released
     /** The elements of one key. */
     public record Key(boolean active, ScatteredSequences blocked) {}
 
+    /** The elements of a key, or null if it has none. */
+    public @Nullable Key get(long key) {
+        return keys.get(spread(key));
+    }
+
+    /** A bijection that keeps the tree shallow: the hashes of keys with a common prefix differ only in their low bits. */
+    private static long spread(long key) {
+        return key * 0x9E37_79B9_7F4A_7C15L;
+    }
+
     /** Accounts for a change of a record. */
     OrderingKeys changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
         DeliveryRecord old = before != null && before.isOrdered() ? before : null;
@@ -28,7 +38,7 @@ public record OrderingKeys(SequenceTree<Key> keys, int size, List<Long> released
         if (any == null || (old != null && next != null && isBlocked(old) == isBlocked(next))) {
             return this;
         }
-        Key key = Objects.requireNonNullElse(keys.get(any.orderingKey()), EMPTY);
+        Key key = Objects.requireNonNullElse(get(any.orderingKey()), EMPTY);
         if (old != null) {
             key = isBlocked(old) ? new Key(key.active, key.blocked.without(sequence)) : new Key(false, key.blocked);
         }
@@ -37,14 +47,14 @@ public record OrderingKeys(SequenceTree<Key> keys, int size, List<Long> released
         }
         boolean unused = !key.active && key.blocked.isEmpty();
         return new OrderingKeys(
-                unused ? keys.without(any.orderingKey()) : keys.with(any.orderingKey(), key),
+                unused ? keys.without(spread(any.orderingKey())) : keys.with(spread(any.orderingKey()), key),
                 size + (next == null ? 0 : 1) - (old == null ? 0 : 1),
                 !unused && old != null && !key.active ? released.prepend(any.orderingKey()) : released);
     }
 
     /** The element that becomes active next; 0 if the key has an active element, or none. */
     long successor(long key) {
-        Key found = keys.get(key);
+        Key found = get(key);
         return found == null || found.active ? 0 : found.blocked.first();
     }
 

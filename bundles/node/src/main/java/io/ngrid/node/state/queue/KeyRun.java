@@ -1,0 +1,125 @@
+package io.ngrid.node.state.queue;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+
+/** Consecutive entries of a {@link KeyLog} in flat arrays, with a Bloom filter and a hash index. Immutable. */
+final class KeyRun {
+    static final KeyRun EMPTY = new KeyRun(new long[0], new long[1], new int[1], new int[0]);
+
+    private static final int FIELDS = 4;
+
+    /** With four bits for each key, about one in 200 absent keys passes the filter. */
+    private static final int KEYS_PER_BUCKET = 4;
+
+    private final long[] entries;
+
+    /** One word for each bucket. */
+    private final long[] filter;
+
+    /** For each bucket, the position of its newest entry plus one; 0 if it has none. */
+    private final int[] newest;
+
+    /** For each entry, the previous one of its bucket, encoded likewise. */
+    private final int[] previous;
+
+    private KeyRun(long[] entries, long[] filter, int[] newest, int[] previous) {
+        this.entries = entries;
+        this.filter = filter;
+        this.newest = newest;
+        this.previous = previous;
+    }
+
+    /** Concatenates and indexes runs whose total size is a power of two. */
+    static KeyRun merge(List<KeyRun> runs, long salt) {
+        int size = 0;
+        for (KeyRun run : runs) {
+            size += run.size();
+        }
+        int buckets = size / KEYS_PER_BUCKET;
+        KeyRun merged = new KeyRun(new long[size * FIELDS], new long[buckets], new int[buckets], new int[size]);
+        int at = 0;
+        for (KeyRun run : runs) {
+            System.arraycopy(run.entries, 0, merged.entries, at, run.entries.length);
+            at += run.entries.length;
+        }
+        for (int i = 0; i < size; i++) {
+            long hash = hash(merged.entries[i * FIELDS], merged.entries[i * FIELDS + 1], salt);
+            int bucket = merged.bucket(hash);
+            merged.filter[bucket] |= bits(hash);
+            merged.previous[i] = merged.newest[bucket];
+            merged.newest[bucket] = i + 1;
+        }
+        return merged;
+    }
+
+    /** A copy with one more entry and without an index, so that only {@link #scan} finds its keys. */
+    KeyRun with(DedupKeys.Entry entry) {
+        int at = entries.length;
+        long[] longer = Arrays.copyOf(entries, at + FIELDS);
+        longer[at] = entry.key().getMostSignificantBits();
+        longer[at + 1] = entry.key().getLeastSignificantBits();
+        longer[at + 2] = entry.sequence();
+        longer[at + 3] = entry.time();
+        return new KeyRun(longer, EMPTY.filter, EMPTY.newest, EMPTY.previous);
+    }
+
+    int size() {
+        return entries.length / FIELDS;
+    }
+
+    /** The last position of a key, or -1. */
+    int find(UUID key, long hash) {
+        int bucket = bucket(hash);
+        if ((~filter[bucket] & bits(hash)) != 0) {
+            return -1;
+        }
+        int position = newest[bucket] - 1;
+        while (position >= 0 && !hasKey(position, key)) {
+            position = previous[position] - 1;
+        }
+        return position;
+    }
+
+    /** Like {@link #find}, without the index. */
+    int scan(UUID key) {
+        int position = size() - 1;
+        while (position >= 0 && !hasKey(position, key)) {
+            position--;
+        }
+        return position;
+    }
+
+    DedupKeys.Entry entry(int position) {
+        int at = position * FIELDS;
+        return new DedupKeys.Entry(new UUID(entries[at], entries[at + 1]), entries[at + 2], time(position));
+    }
+
+    long time(int position) {
+        return entries[position * FIELDS + 3];
+    }
+
+    private boolean hasKey(int position, UUID key) {
+        return entries[position * FIELDS] == key.getMostSignificantBits()
+                && entries[position * FIELDS + 1] == key.getLeastSignificantBits();
+    }
+
+    private int bucket(long hash) {
+        return (int) (hash >>> Integer.SIZE) & (filter.length - 1);
+    }
+
+    /** Each shift uses six bits of the hash. */
+    private static long bits(long hash) {
+        return 1L << hash | 1L << (hash >>> 6) | 1L << (hash >>> 12) | 1L << (hash >>> 18);
+    }
+
+    static long hash(long high, long low, long salt) {
+        return mix(mix(high ^ salt) ^ low);
+    }
+
+    private static long mix(long value) {
+        long product = value * 0x9E37_79B9_7F4A_7C15L;
+        return product ^ product >>> Integer.SIZE;
+    }
+}
