@@ -255,7 +255,7 @@ class KeyedOffersTest {
     private ScatteredSequences blockedBehind(String key) {
         return queue().deliveries()
                 .ordering()
-                .keys()
+                .indexed()
                 .get(Envelope.of(body(key)).orderingHash())
                 .blocked();
     }

@@ -91,7 +91,8 @@ final class PreservedState {
             "MapState.created",
             "MapState.history",
             "Producer.index",
-            "OrderingKeys.released");
+            "OrderingKeys.released",
+            "OrderingKeys.arrivals");
 
     /** The elements of queue {@code q}, in order. */
     static final List<String> ELEMENTS =
@@ -341,7 +342,7 @@ final class PreservedState {
     }
 
     private static OrderingKeys.Key ordering(GridState state, String key) {
-        return keyed(state).deliveries().ordering().get(hash(key));
+        return keyed(state).deliveries().ordering().indexed().get(hash(key));
     }
 
     private static long hash(String key) {

@@ -500,9 +500,9 @@ public final class Mutants {
             Mutant.of(
                     "80",
                     "an element overtakes the only other one of its ordering key",
-                    NODE + "state/queue/QueueState.java",
-                    "deliveries.ordering().get(record.orderingKey()) != null",
-                    "java.util.Optional.ofNullable(deliveries.ordering().get(record.orderingKey())).filter(key -> !key.blocked().isEmpty()).isPresent()"),
+                    NODE + "state/queue/OrderingKeys.java",
+                    "if (key == null) {",
+                    "if (key == null || (key.blocked.isEmpty() && arrivals.isEmpty())) {"),
             Mutant.of(
                     "81",
                     "a deduplication key is forgotten up to a second early",

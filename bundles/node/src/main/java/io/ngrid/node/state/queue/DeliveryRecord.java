@@ -104,6 +104,10 @@ public record DeliveryRecord(
         return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, deadLetter, key);
     }
 
+    DeliveryRecord blocked() {
+        return waiting(Status.BLOCKED, deadline);
+    }
+
     DeliveryRecord waiting(Status changed, long until) {
         return new DeliveryRecord(changed, attempts, 0, until, node, ttlExempt, deadLetter, orderingKey);
     }

@@ -210,7 +210,7 @@ public record DeliveryState(
                 offerTimes,
                 sizes,
                 paused,
-                new OrderingKeys(ordering.keys().editing(editor), ordering.size(), ordering.released()),
+                ordering.editing(editor),
                 dedup);
     }
 }

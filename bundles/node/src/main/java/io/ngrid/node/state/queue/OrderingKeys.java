@@ -3,31 +3,62 @@ package io.ngrid.node.state.queue;
 import io.ngrid.node.collect.ScatteredSequences;
 import io.ngrid.node.collect.SequenceTree;
 import io.vavr.collection.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements of a queue by ordering key [Q27]. Of each key, one element is active (ready, delayed or in flight) and the others are blocked. Blocked elements are not in the ready set, so their number does not affect other keys. Derived from the records; immutable.
+ * The elements of a queue by ordering key [Q27]. Of each key, one element is active (ready, delayed or in flight) and the others are
+ * blocked. Blocked elements are not in the ready set, so their number does not affect other keys. Derived from the records; immutable.
  *
+ * @param arrivals blocked elements that {@code keys} does not list yet, although it has their keys. Equality disregards where an element is
  * @param size the number of elements with a key
  * @param released keys that have lost their active element in the current action; empty between actions
  */
-public record OrderingKeys(SequenceTree<Key> keys, int size, List<Long> released) {
-    public static final OrderingKeys NONE = new OrderingKeys(SequenceTree.empty(), 0, List.empty());
+public record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Long> released) {
+    public static final OrderingKeys NONE = new OrderingKeys(SequenceTree.empty(), Arrivals.NONE, 0, List.empty());
 
-    private static final Key EMPTY = new Key(false, ScatteredSequences.NONE);
+    /** Fewer keys stay in the processor's cache, and need no arrivals. */
+    static final int MANY_KEYS = 64;
 
-    /** The elements of one key. */
-    public record Key(boolean active, ScatteredSequences blocked) {}
+    private static final Key EMPTY = new Key(false, ScatteredSequences.NONE, null);
 
-    /** The elements of a key, or null if it has none. */
-    public @Nullable Key get(long key) {
-        return keys.get(spread(key));
+    /**
+     * The elements of one key.
+     *
+     * @param record the usual record of its blocked elements, which they share to save memory; null if it has none
+     */
+    public record Key(
+            boolean active,
+            ScatteredSequences blocked,
+            @Nullable DeliveryRecord record) {
+        private Key with(ScatteredSequences changed, long key) {
+            if (changed.isEmpty()) {
+                return new Key(active, changed, null);
+            }
+            return new Key(
+                    active,
+                    changed,
+                    record != null
+                            ? record
+                            : DeliveryRecord.offered(0, 0).withOrderingKey(key).blocked());
+        }
+
+        private Key with(boolean changed) {
+            return new Key(changed, blocked, record);
+        }
     }
 
-    /** A bijection that keeps the tree shallow: the hashes of keys with a common prefix differ only in their low bits. */
-    private static long spread(long key) {
-        return key * 0x9E37_79B9_7F4A_7C15L;
+    /** The record with which a new element must wait, or null if its key has no other element. */
+    @Nullable
+    DeliveryRecord blocked(DeliveryRecord record) {
+        Key key = record.isOrdered() ? get(record.orderingKey()) : null;
+        if (key == null) {
+            return null;
+        }
+        DeliveryRecord blocked = record.blocked();
+        return blocked.equals(key.record) ? key.record : blocked;
     }
 
     /** Accounts for a change of a record. */
@@ -38,31 +69,87 @@ public record OrderingKeys(SequenceTree<Key> keys, int size, List<Long> released
         if (any == null || (old != null && next != null && isBlocked(old) == isBlocked(next))) {
             return this;
         }
-        Key key = Objects.requireNonNullElse(get(any.orderingKey()), EMPTY);
+        long hash = any.orderingKey();
+        if (old == null && isBlocked(any) && released.isEmpty() && keys.size() >= MANY_KEYS && get(hash) != null) {
+            OrderingKeys more = new OrderingKeys(keys, arrivals.with(hash, sequence), size + 1, released);
+            return more.arrivals.isFull(keys.size()) ? more.indexed() : more;
+        }
+        return indexed().changed(hash, sequence, old, next);
+    }
+
+    private OrderingKeys changed(
+            long hash, long sequence, @Nullable DeliveryRecord old, @Nullable DeliveryRecord next) {
+        Key key = Objects.requireNonNullElse(get(hash), EMPTY);
         if (old != null) {
-            key = isBlocked(old) ? new Key(key.active, key.blocked.without(sequence)) : new Key(false, key.blocked);
+            key = isBlocked(old) ? key.with(key.blocked.without(sequence), hash) : key.with(false);
         }
         if (next != null) {
-            key = isBlocked(next) ? new Key(key.active, key.blocked.with(sequence)) : new Key(true, key.blocked);
+            key = isBlocked(next) ? key.with(key.blocked.with(sequence), hash) : key.with(true);
         }
         boolean unused = !key.active && key.blocked.isEmpty();
         return new OrderingKeys(
-                unused ? keys.without(spread(any.orderingKey())) : keys.with(spread(any.orderingKey()), key),
+                unused ? keys.without(spread(hash)) : keys.with(spread(hash), key),
+                arrivals,
                 size + (next == null ? 0 : 1) - (old == null ? 0 : 1),
-                !unused && old != null && !key.active ? released.prepend(any.orderingKey()) : released);
+                !unused && old != null && !key.active ? released.prepend(hash) : released);
     }
 
-    /** The element that becomes active next; 0 if the key has an active element, or none. */
-    long successor(long key) {
-        Key found = get(key);
+    /** Moves the arrivals to their keys. */
+    public OrderingKeys indexed() {
+        if (arrivals.isEmpty()) {
+            return this;
+        }
+        SequenceTree<Key> all = keys;
+        for (Map.Entry<Long, LongStream.Builder> group : arrivals.byKey().entrySet()) {
+            long hash = group.getKey();
+            Key key = Objects.requireNonNull(all.get(spread(hash)));
+            ScatteredSequences blocked = key.blocked;
+            for (long sequence : group.getValue().build().toArray()) {
+                blocked = blocked.with(sequence);
+            }
+            all = all.with(spread(hash), key.with(blocked, hash));
+        }
+        return new OrderingKeys(all, Arrivals.NONE, size, released);
+    }
+
+    /** The elements of a key without its arrivals, or null if it has none. */
+    public @Nullable Key get(long hash) {
+        return keys.get(spread(hash));
+    }
+
+    /** The element of a released key that becomes active next; 0 if the key has an active element, or none. */
+    long successor(long hash) {
+        Key found = get(hash);
         return found == null || found.active ? 0 : found.blocked.first();
     }
 
     OrderingKeys withoutReleased() {
-        return new OrderingKeys(keys, size, List.empty());
+        return new OrderingKeys(keys, arrivals, size, List.empty());
+    }
+
+    OrderingKeys editing(@Nullable Object editor) {
+        return new OrderingKeys(keys.editing(editor), arrivals, size, released);
+    }
+
+    /** A bijection that keeps the tree shallow: the hashes of keys with a common prefix differ only in their low bits. */
+    private static long spread(long hash) {
+        return hash * 0x9E37_79B9_7F4A_7C15L;
     }
 
     private static boolean isBlocked(DeliveryRecord record) {
         return record.status() == DeliveryRecord.Status.BLOCKED;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof OrderingKeys that
+                && size == that.size
+                && released.equals(that.released)
+                && indexed().keys.equals(that.indexed().keys);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(indexed().keys, size, released);
     }
 }

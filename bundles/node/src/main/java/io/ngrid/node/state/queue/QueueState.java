@@ -356,8 +356,9 @@ public record QueueState(
 
     /** Adds an element at a sequence that the queue has already used. It is blocked if its ordering key is in use [Q27]. */
     public QueueState insert(long sequence, DeliveryRecord record) {
-        if (record.isOrdered() && deliveries.ordering().get(record.orderingKey()) != null) {
-            return with(deliveries.with(sequence, record.waiting(DeliveryRecord.Status.BLOCKED, record.deadline())));
+        DeliveryRecord blocked = deliveries.ordering().blocked(record);
+        if (blocked != null) {
+            return with(deliveries.with(sequence, blocked));
         }
         return record.status() == DeliveryRecord.Status.READY
                 ? ready(sequence, record)
