@@ -8,10 +8,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +28,7 @@ final class NioFile implements DiskFile {
     private final ShortageClassifier shortages;
     private final OpenFiles openFiles;
     private final OpenFiles.Entry entry;
+    private final PresenceCheck presence;
 
     private volatile @Nullable Window window;
     private volatile long knownSize;
@@ -59,6 +58,7 @@ final class NioFile implements DiskFile {
             BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
             this.knownSize = attributes.size();
             this.entry = openFiles.add(path, attributes.fileKey());
+            this.presence = new PresenceCheck(attributes.fileKey(), System::nanoTime);
         } catch (IOException e) {
             closeDescriptors();
             throw e;
@@ -69,18 +69,8 @@ final class NioFile implements DiskFile {
     public void checkPresent() throws IOException {
         Path expected = entry.name;
         // The name is read again because another thread may rename the file through this disk during the check.
-        if (expected != null && !isAt(expected) && expected.equals(entry.name)) {
+        if (expected != null && !presence.isAt(expected) && expected.equals(entry.name)) {
             throw NioDisk.missing(expected);
-        }
-    }
-
-    private boolean isAt(Path expected) throws IOException {
-        try {
-            return Objects.equals(
-                    entry.key,
-                    Files.readAttributes(expected, BasicFileAttributes.class).fileKey());
-        } catch (NoSuchFileException e) {
-            return false;
         }
     }
 
