@@ -109,8 +109,16 @@ public final class SustainedBench {
         if (row.isLatency()) {
             chooseFixedRate(clusters);
         }
+        Setup lastNew = null;
         for (Contender contender : row.contenders()) {
+            lastNew = contender.setup().isNGrid() && !warmed.contains(contender.setup()) ? contender.setup() : lastNew;
             warmUp(clusters, contender.setup(), contender.round());
+        }
+        for (Contender contender : row.contenders()) {
+            if (lastNew != null && contender.setup().isNGrid() && contender.setup() != lastNew) {
+                // It has been idle for a minute, so its log may have left the page cache.
+                contender.round().run(trial(clusters, contender.setup(), pace.warmMillis() / LATER_ROW_DIVISOR));
+            }
         }
         List<Contender> order = new ArrayList<>(row.contenders());
         for (int round = 1; round <= pace.rounds(); round++) {
