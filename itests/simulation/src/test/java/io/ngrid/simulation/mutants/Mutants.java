@@ -279,7 +279,7 @@ public final class Mutants {
                             NODE + "client/session/ClientProxy.java",
                             "if (write.attempts > 1) {",
                             "if (write.attempts > 1_000_000) {")
-                    .and(NODE + "loop/leader/WriteSequencer.java", "!write.resent() && looksEmpty(", "looksEmpty("),
+                    .and(NODE + "loop/leader/WriteSequencer.java", "else if (!write.resent()", "else if (true"),
             Mutant.of("32", "clear keeps the newest element", NODE + "state/QueueExecution.java", """
                             if (queue.totalSize() > 0) {
                                 release(queue);

@@ -48,6 +48,11 @@ final class SessionWrites {
         return lastProposal == null || (lastProposal.index > 0 && lastProposal.index <= appliedIndex);
     }
 
+    /** Whether a read would keep the held writes waiting for a commit. They would then advance by only one poll per commit. */
+    boolean wouldStallHeld(long appliedIndex) {
+        return !held.isEmpty() && !isLastProposalApplied(appliedIndex);
+    }
+
     void advanceFloor(long floor) {
         readEmpty.headSet(floor).clear();
     }

@@ -92,7 +92,9 @@ final class WriteSequencer {
         if (rejection != null) {
             limiter.release(write);
             reject(from, write, rejection);
-        } else if (!write.resent() && looksEmpty(write.action(), state)) {
+        } else if (!write.resent()
+                && looksEmpty(write.action(), state)
+                && !session.wouldStallHeld(state.appliedIndex())) {
             session.reading = true;
             reads.add(LeaderRead.ofPoll(from, write, session));
         } else {

@@ -678,6 +678,22 @@ class LeaderRequestsTest {
 
     private static final String OVERLOAD_MESSAGE = "too many operations are pending on the leader";
 
+    /** [R7] Otherwise the held writes would advance by one poll per commit, more slowly than a proxy resends them. */
+    @Test
+    void proposesHeldPollsThatWouldEachWaitForACommit() {
+        LeaderScript leader = LeaderScript.ready();
+        for (int sequence = 1; sequence <= 6; sequence++) {
+            leader.write(sequence, sequence % 2 == 1 ? poll() : offer("a"));
+        }
+        leader.confirm();
+        leader.commit();
+        List<Response> responses = leader.responses();
+        assertThat(responses.get(0)).isInstanceOf(Response.ReadEmpty.class);
+        assertThat(responses.subList(1, responses.size()))
+                .extracting(LeaderRequestsTest::sequence)
+                .containsExactly(2L, 3L, 4L, 5L, 6L);
+    }
+
     @Test
     void limitsWritesHeldAfterPoll() {
         LeaderScript leader = LeaderScript.ready(new RequestLimiter(2, 1_000_000));
