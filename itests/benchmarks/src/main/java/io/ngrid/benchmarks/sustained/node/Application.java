@@ -114,10 +114,12 @@ final class Application {
     /** Consumes until the time is over or {@code max} elements are consumed. The queue must hold that many. The time starts with the first element, so that starting a worker does not count. */
     Outcome drain(Drain call, long millis, int max) throws Exception {
         int before = ledger.consumed();
+        // These are received before the first one is handled. Counting them would favour a short queue.
+        int leadIn = call == Drain.PREFETCHING_WORKER ? Math.min(PREFETCH, max / 2) : 0;
         CompletableFuture<Long> first = new CompletableFuture<>();
         CountDownLatch all = new CountDownLatch(max);
         Consumer<byte[]> handler = element -> {
-            if (!first.isDone()) {
+            if (!first.isDone() && max - all.getCount() >= leadIn) {
                 first.complete(System.nanoTime());
             }
             all.countDown();
@@ -134,7 +136,7 @@ final class Application {
             long start = first.get(TIMEOUT_SECONDS, SECONDS);
             all.await(MILLISECONDS.toNanos(millis) - (System.nanoTime() - start), NANOSECONDS);
             nanos = System.nanoTime() - start;
-            elements = ledger.consumed() - before;
+            elements = ledger.consumed() - before - leadIn;
         }
         return new Outcome(elements, nanos, ledger.consumed() - before, 0, 0);
     }
