@@ -34,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +75,7 @@ class BackupFilesTest {
 
     private static void assertContainsElements(SavedFiles saved) {
         List<Long> found = new ArrayList<>();
-        saved.bodies(QUEUE, HEAD, TAIL, (sequence, body) -> {
+        saved.bodies(QUEUE, new TreeMap<>(Map.of(HEAD, TAIL - 1)), (sequence, body) -> {
             assertThat(body).isEqualTo(GroupModel.body(QUEUE, sequence));
             found.add(sequence);
         });
@@ -95,9 +97,31 @@ class BackupFilesTest {
             assertThat(GroupModel.liveAt(Objects.requireNonNull(saved.checkpoint())))
                     .isEqualTo(node.live());
             assertContainsElements(saved);
-            assertThatThrownBy(() -> saved.bodies(QUEUE, HEAD, TAIL + 1, (sequence, body) -> {}))
+            assertThatThrownBy(() -> saved.bodies(QUEUE, new TreeMap<>(Map.of(HEAD, TAIL)), (sequence, body) -> {}))
                     .isInstanceOf(CorruptionException.class)
                     .hasMessageContaining("element 61 is missing");
+        }
+    }
+
+    @Test
+    void readsManyRangesInOnePass() {
+        write(target, 0, (bytes, all) -> {});
+        try (SavedFiles saved = SavedFiles.open(target, file -> {})) {
+            long start = target.counters().bytesRead();
+            assertContainsElements(saved);
+            long onePass = target.counters().bytesRead() - start;
+
+            TreeMap<Long, Long> odd = new TreeMap<>();
+            LongStream.range(HEAD, TAIL)
+                    .filter(sequence -> sequence % 2 == 1)
+                    .forEach(sequence -> odd.put(sequence, sequence));
+            List<Long> found = new ArrayList<>();
+            saved.bodies(QUEUE, odd, (sequence, body) -> {
+                assertThat(body).isEqualTo(GroupModel.body(QUEUE, sequence));
+                found.add(sequence);
+            });
+            assertThat(found).containsExactlyElementsOf(odd.keySet());
+            assertThat(target.counters().bytesRead() - start).isLessThanOrEqualTo(2 * onePass);
         }
     }
 

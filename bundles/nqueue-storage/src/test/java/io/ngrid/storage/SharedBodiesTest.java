@@ -27,8 +27,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -230,7 +232,7 @@ class SharedBodiesTest {
                 .containsAll(links(model.disk));
         List<Long> found = new ArrayList<>();
         try (SavedFiles files = SavedFiles.open(model.disk, path -> {})) {
-            files.bodies(1, 1, 251, (sequence, body) -> {
+            files.bodies(1, new TreeMap<>(Map.of(1L, 250L)), (sequence, body) -> {
                 assertThat(body).isEqualTo(GroupModel.body(1, sequence));
                 found.add(sequence);
             });

@@ -211,14 +211,17 @@ public final class SavedGrid implements AutoCloseable {
                 checkpointTail = before(queue).tail();
             }
         }
+        TreeMap<Long, Long> saved = new TreeMap<>(ranges.headMap(checkpointTail));
+        long lastSaved = checkpointTail - 1;
+        saved.replaceAll((first, last) -> Math.min(last, lastSaved));
+        files.bodies(created, saved, sink);
+
         TreeMap<Long, byte[]> later = replayed.getOrDefault(created, new TreeMap<>());
-        for (Map.Entry<Long, Long> range : ranges.entrySet()) {
-            long first = range.getKey();
-            long end = range.getValue() + 1;
-            long split = Math.min(Math.max(first, checkpointTail), end);
-            files.bodies(created, first, split, sink);
-            later.subMap(split, end).forEach(sink::body);
-        }
+        ranges.forEach((first, last) -> {
+            if (last > lastSaved) {
+                later.subMap(Math.max(first, lastSaved + 1), last + 1).forEach(sink::body);
+            }
+        });
     }
 
     /** The sequences in a queue and its dead-letter queue, as inclusive ranges keyed by their start. */

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -186,13 +187,15 @@ class PreservedStateTest {
             List<String> bodies = new ArrayList<>();
             files.bodies(
                     queue.created(),
-                    PreservedState.sequence(state, "redriven"),
-                    queue.tail(),
+                    new TreeMap<>(Map.of(PreservedState.sequence(state, "redriven"), queue.tail() - 1)),
                     (sequence, body) -> bodies.add(TestGrid.text(body)));
             assertThat(bodies).isEqualTo(PreservedState.ELEMENTS);
             QueueState keyed = PreservedState.keyed(state);
             List<byte[]> wrapped = new ArrayList<>();
-            files.bodies(keyed.created(), 1, keyed.tail(), (sequence, body) -> wrapped.add(body));
+            files.bodies(
+                    keyed.created(),
+                    new TreeMap<>(Map.of(1L, keyed.tail() - 1)),
+                    (sequence, body) -> wrapped.add(body));
             assertThat(wrapped)
                     .as("payloads with their ordering keys and headers")
                     .containsExactlyElementsOf(PreservedState.KEYED_BODIES);

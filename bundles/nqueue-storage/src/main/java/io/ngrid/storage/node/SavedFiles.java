@@ -20,6 +20,7 @@ import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -148,33 +149,13 @@ public final class SavedFiles implements SavedState {
     }
 
     @Override
-    public void bodies(long queue, long from, long to, BodySink sink) {
-        String directory = directory(queue);
-        long[] next = {from};
+    public void bodies(long queue, SortedMap<Long, Long> ranges, BodySink sink) {
+        String directory = Segments.path(bodies, String.valueOf(queue));
         try {
-            for (ListedSegment listed : queues.getOrDefault(queue, List.of())) {
-                if (next[0] < to) {
-                    ListedElements.read(disk, directory, queue, listed, from, to, (sequence, body) -> {
-                        checkNoGap(directory, next[0], sequence);
-                        next[0]++;
-                        sink.body(sequence, body);
-                    });
-                }
-            }
+            ListedElements.read(disk, directory, queue, queues.getOrDefault(queue, List.of()), ranges, sink);
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + directory, e);
         }
-        checkNoGap(directory, next[0], to);
-    }
-
-    private static void checkNoGap(String directory, long expected, long found) {
-        if (expected < found) {
-            throw new CorruptionException(directory, 0, "element " + expected + " is missing");
-        }
-    }
-
-    private String directory(long queue) {
-        return Segments.path(bodies, String.valueOf(queue));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ngrid.spi.storage;
 
 import io.ngrid.spi.LogEntry;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +34,14 @@ public interface SavedState extends AutoCloseable {
     Checkpoints.@Nullable Loaded checkpoint();
 
     /**
-     * Reads bodies that the checkpoint lists, in sequence order.
+     * Reads bodies that the checkpoint lists, in sequence order. Reads each file at most once, however many ranges there are.
      *
      * @param queue the queue's creation index
-     * @param from the first sequence
-     * @param to the end of the range, exclusive; all bodies in the range must exist
+     * @param ranges the last sequence of each range by its first; the ranges are disjoint, and all their bodies must exist
      * @param sink receives each body
      * @throws CorruptionException if a body is corrupt or missing; the earlier ones have been delivered
      */
-    void bodies(long queue, long from, long to, BodySink sink);
+    void bodies(long queue, SortedMap<Long, Long> ranges, BodySink sink);
 
     /**
      * Reads all log entries after the checkpoint. Only the cluster knows which of them are committed. A backup has no
