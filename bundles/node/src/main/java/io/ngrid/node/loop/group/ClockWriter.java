@@ -36,6 +36,11 @@ final class ClockWriter {
         }
     }
 
+    /** Whether the clock of an epoch has yet to reach a disk that accepts it. */
+    boolean isBehind(long epoch) {
+        return saved.syncedEpoch() < epoch && !failing;
+    }
+
     /** Saves on the calling thread, after the lane has stopped. */
     void close(SavedClock clock) {
         if (!inFlight) {

@@ -252,7 +252,7 @@ public final class ReplicatedGroup {
             }
             time.tick(state.now);
         }
-        checkpointer.tick(state(), state.releaseIndex, full.isPresent(), state.now);
+        checkpointer.tick(state(), releaseIndex(), full.isPresent(), state.now);
         long next = Math.min(election.core.nextTickNanos(), replication.nextTickNanos());
         return state.role == null ? next : Math.min(next, state.role.nextNanos());
     }
@@ -306,11 +306,16 @@ public final class ReplicatedGroup {
         replication.completeLocalCalls(commands);
     }
 
+    /** A full disk does not wait for the clock, which is synchronized only after a leader could commit. */
+    private long releaseIndex() {
+        return time.needsEpochStart() && storage.full().isEmpty() ? 0 : state.releaseIndex;
+    }
+
     private void compact(long checkpointIndex) {
         if (closed) {
             return;
         }
-        long index = Math.min(checkpointIndex, state.releaseIndex);
+        long index = Math.min(checkpointIndex, releaseIndex());
         if (index > 0) {
             log.compact(index, log.segmentBytes());
             lanes.writer().wake();

@@ -140,6 +140,11 @@ public final class Timekeeper {
         }
     }
 
+    /** Whether only the first entry of the last epoch tells its timeline after a restart, so that the log must keep it [T4]. */
+    boolean needsEpochStart() {
+        return hasLevel(FeatureLevel.DOWNTIME) && writer.isBehind(log.last().epoch());
+    }
+
     /** Decides the log time of the first entry after this node was elected. */
     ReplicationEvent.Lead lead(long epoch, long now) {
         dueNanos = now;
