@@ -26,6 +26,9 @@ public interface GridClient {
     /** Stands for a feature level that is not known yet. */
     int UNKNOWN = -1;
 
+    /** Maximum number of pending calls of a node [R7]. */
+    int MAX_PENDING_CALLS = 65_536;
+
     /** Maximum total size of the pending calls of a node [R7]. */
     long MAX_PENDING_BYTES = 64 << 20;
 

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LazyCreation {
     private static final Logger LOG = LoggerFactory.getLogger(LazyCreation.class);
-    private static final int MAX_QUEUED = 1_024;
+    private static final int MAX_QUEUED = GridClient.MAX_PENDING_CALLS;
     private static final long MAX_QUEUED_BYTES = GridClient.MAX_PENDING_BYTES;
 
     private final GridClient client;
@@ -122,8 +122,10 @@ final class LazyCreation {
         if (alreadyCreated) {
             operation.send(null);
         } else if (full) {
-            operation.fail(new OverloadedException("not executed: " + MAX_QUEUED + " operations, or " + MAX_QUEUED_BYTES
-                    + " bytes, are already waiting for their queue or map to be created"));
+            operation.fail(
+                    new OverloadedException(
+                            "not executed: " + MAX_QUEUED + " calls, or " + MAX_QUEUED_BYTES
+                                    + " bytes, are already waiting for their queue or map to be created; retry when they have completed"));
         } else if (propose) {
             withClasses(this::propose);
         }

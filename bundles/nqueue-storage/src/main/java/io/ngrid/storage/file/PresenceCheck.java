@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a path still names an open file. Since Linux 6.13, reading a file's attributes makes its next write update the inode, which
+ * Checks that a path still names an open file. On Linux with multigrain timestamps, reading a file's attributes makes its next write update the inode, which
  * slows down a small write and its fsync by about 40%. The check therefore reads only the directory's attributes while they are unchanged:
  * deleting, moving or replacing a file changes its directory's ctime, which no program can reset.
  */

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * {@link OverloadedException}. Threads that complete futures must not block, so they get it immediately.
  */
 public final class EventLoopClient implements GridClient {
-    /** Maximum number of pending calls. */
-    public static final int MAX_CALLS = 65_536;
 
     private static final long MAX_NANOS = Long.MAX_VALUE / 4;
 
@@ -99,7 +97,7 @@ public final class EventLoopClient implements GridClient {
      * @param callbacks completes the futures that applications hold
      */
     public EventLoopClient(Inbox inbox, LongSupplier nanoTime, CallbackExecutor callbacks) {
-        this(inbox, nanoTime, EventLoopClient::currentThreadId, MAX_CALLS, MAX_PENDING_BYTES, callbacks);
+        this(inbox, nanoTime, EventLoopClient::currentThreadId, MAX_PENDING_CALLS, MAX_PENDING_BYTES, callbacks);
     }
 
     /**
@@ -108,7 +106,7 @@ public final class EventLoopClient implements GridClient {
      * @param thread supplies the ID of the current caller
      */
     public EventLoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
-        this(inbox, nanoTime, thread, MAX_CALLS, MAX_PENDING_BYTES, null);
+        this(inbox, nanoTime, thread, MAX_PENDING_CALLS, MAX_PENDING_BYTES, null);
     }
 
     EventLoopClient(

@@ -15,7 +15,7 @@ public final class Arrivals {
 
     private static final int CHUNK_ELEMENTS = 16;
 
-    /** Adding this many takes about a millisecond. */
+    /** Bounds the pause in which the state machine adds them to their keys. */
     private static final int MAX_CHUNKS = 1_024;
 
     /** Newest first. Each chunk consists of pairs of a key and a sequence. */

@@ -10,7 +10,7 @@ final class KeyRun {
 
     private static final int FIELDS = 4;
 
-    /** With four bits for each key, about one in 200 absent keys passes the filter. */
+    /** Each key sets four of the 64 bits in its bucket's filter, so few absent keys pass it. */
     private static final int KEYS_PER_BUCKET = 4;
 
     private final long[] entries;

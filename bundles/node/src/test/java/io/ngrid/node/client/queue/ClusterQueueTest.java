@@ -17,6 +17,7 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.CatalogClient;
+import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.rpc.Request;
@@ -772,5 +773,24 @@ class ClusterQueueTest {
         }
         assertThat(taken).hasSize(elements).doesNotHaveDuplicates();
         assertThat(grid.pending()).isZero();
+    }
+
+    @Test
+    void queuesAsManyCallsBeforeCreationAsANodeMayHavePending() {
+        grid.silence(true);
+        List<CompletableFuture<Boolean>> offers = IntStream.range(0, GridClient.MAX_PENDING_CALLS)
+                .mapToObj(i -> queue.offerAsync("" + i))
+                .toList();
+        assertThat(offers).noneMatch(CompletableFuture::isDone);
+        assertThatThrownBy(() -> queue.offerAsync("refused").join())
+                .cause()
+                .isInstanceOf(OverloadedException.class)
+                .hasMessageContaining("65536 calls")
+                .hasMessageContaining("retry");
+
+        grid.silence(false);
+        assertThat(offers).allMatch(CompletableFuture::join);
+        assertThat(queue.sizeAsLong()).isEqualTo(offers.size());
+        assertThat(queue.pollBatch(3)).containsExactly("0", "1", "2");
     }
 }

@@ -112,7 +112,7 @@ class EventLoopClientTest {
     @Test
     void appliesDefaultLimits() {
         EventLoopClient client = new EventLoopClient(inbox, System::nanoTime);
-        for (int i = 0; i < EventLoopClient.MAX_CALLS; i++) {
+        for (int i = 0; i < EventLoopClient.MAX_PENDING_CALLS; i++) {
             assertThat(client.write(offer(0), SECOND)).isNotDone();
         }
         assertThat(client.write(offer(0), 0)).isCompletedExceptionally();
