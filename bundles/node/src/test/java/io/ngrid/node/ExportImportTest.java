@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.storage.CorruptionException;
@@ -23,9 +26,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -278,5 +284,42 @@ class ExportImportTest {
             assertThatThrownBy(() -> view.restore(directory, Selection.ALL, false, line -> {}))
                     .hasMessageContaining("holds neither a backup");
         }
+    }
+
+    /** The first half is in the checkpoint and the second in the log. With this many keys, new elements are indexed in groups. */
+    @Test
+    void restoreKeepsTheOrderOfManyKeys() throws InterruptedException {
+        int keys = 100;
+        NGridConfig source = config("source");
+        try (NGridNode node = NGridNodes.start(source)) {
+            offerWithKeys(node, 0, 1_000, keys);
+            ((NodeView) node).backup(directory.resolve("backup"), line -> {});
+            offerWithKeys(node, 1_000, 2_000, keys);
+        }
+        NGridConfig target = config("target");
+        NGridBackups.restore(source.dataDirectory(), target.nodeId(), target.dataDirectory(), line -> {});
+
+        try (NGridNode node = NGridNodes.start(target)) {
+            DistributedQueue<String> queue = node.queue("keyed", Codecs.string());
+            for (int first = 0; first < 2_000; first += keys) {
+                List<Delivery<String>> received = queue.receive(1_000, Duration.ZERO, Duration.ofHours(1));
+                assertThat(received)
+                        .extracting(Delivery::element)
+                        .containsExactlyElementsOf(IntStream.range(first, first + keys)
+                                .mapToObj(String::valueOf)
+                                .toList());
+                received.forEach(Delivery::ack);
+            }
+            assertThat(queue).isEmpty();
+        }
+    }
+
+    private static void offerWithKeys(NGridNode node, int from, int to, int keys) {
+        DistributedQueue<String> queue = node.queue("keyed", Codecs.string());
+        IntStream.range(from, to)
+                .mapToObj(
+                        i -> queue.offerAsync(String.valueOf(i), OfferOptions.NONE.withOrderingKey("key-" + i % keys)))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 }

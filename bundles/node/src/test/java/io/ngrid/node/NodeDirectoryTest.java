@@ -145,7 +145,10 @@ class NodeDirectoryTest {
             await().atMost(Timeouts.HANG).until(() -> node.state() == NodeState.DEGRADED);
             lanes.expireCalls();
             assertThatThrownBy(lost::get).hasCauseInstanceOf(NGridException.class);
-            assertThat(node.reason()).contains(data().toString());
+            assertThat(node.reason())
+                    .contains(data().toString())
+                    .endsWith("If it is lost, restore a backup")
+                    .doesNotContain("restart the node");
             assertThat(data()).doesNotExist();
         }
     }

@@ -8,11 +8,14 @@ import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.node.DirectoryCheck;
+import io.ngrid.storage.node.SavedFiles;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -154,6 +157,26 @@ class SparseSegmentsTest {
             assertThat(group.bodies().read(1, sequence)).isEqualTo(GroupModel.body(1, sequence));
         }
         assertThat(segments(other.disk)).anyMatch(file -> file.endsWith("-1.seg"));
+    }
+
+    @Test
+    void savedFilesReadCompactedSegments() {
+        for (int i = 0; i < 5; i++) {
+            fillAndDrainExceptFirst(model, 60);
+            model.checkpoint(false);
+        }
+        model.storage.close();
+        TreeMap<Long, Long> ranges = new TreeMap<>();
+        model.live().get(1L).forEach(sequence -> ranges.put(sequence, sequence));
+        List<Long> found = new ArrayList<>();
+        try (SavedFiles files = SavedFiles.open(model.disk, path -> {})) {
+            files.bodies(1, ranges, (sequence, body) -> {
+                assertThat(body).isEqualTo(GroupModel.body(1, sequence));
+                found.add(sequence);
+            });
+        }
+        assertThat(found).hasSize(5).containsExactlyElementsOf(ranges.keySet());
+        assertThat(segments(model.disk)).anyMatch(file -> file.endsWith("-1.seg"));
     }
 
     @Test

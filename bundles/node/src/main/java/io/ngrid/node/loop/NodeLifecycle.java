@@ -8,6 +8,7 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.spi.replication.LostEntriesException;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.MissingFileException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,10 @@ final class NodeLifecycle {
                     + (ConfiguredPeers.hasRemote(config)
                             ? StorageReport.WAY_OUT_OF_SEVERAL
                             : StorageReport.WAY_OUT_OF_ONE);
+        }
+        if (MissingFileException.caused(failure)) {
+            return failure.getMessage() + ". If it is lost, "
+                    + (ConfiguredPeers.hasRemote(config) ? "start this node with an empty one" : "restore a backup");
         }
         if (failure instanceof StorageException) {
             return failure.getMessage() + ". NGrid does not retry a failed write: check the disk of "

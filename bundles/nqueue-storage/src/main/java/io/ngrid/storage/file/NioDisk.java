@@ -3,6 +3,7 @@ package io.ngrid.storage.file;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.MissingFileException;
 import io.ngrid.spi.storage.ShortageException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -472,8 +473,7 @@ public final class NioDisk implements Disk {
     }
 
     static IOException missing(Path path) {
-        return new IOException(Printable.of(path)
-                + " was deleted, moved or replaced while in use: stop this process, then restore the directory");
+        return new MissingFileException(Printable.of(path));
     }
 
     private FileAttribute<?>[] permissions(@Nullable String permissions) {

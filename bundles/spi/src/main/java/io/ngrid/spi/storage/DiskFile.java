@@ -67,7 +67,7 @@ public interface DiskFile extends AutoCloseable {
      * Checks that a restart would find this file: the operating system still accepts writes to a deleted one.
      * {@link #force} includes this check.
      *
-     * @throws IOException if another program has deleted, moved or replaced the file
+     * @throws MissingFileException if another program has deleted, moved or replaced the file
      */
     default void checkPresent() throws IOException {}
 
