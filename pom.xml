@@ -5,7 +5,7 @@
 
   <groupId>io.ngrid</groupId>
   <artifactId>ngrid-parent</artifactId>
-  <version>1.3.1</version>
+  <version>1.4.0</version>
   <packaging>pom</packaging>
 
   <name>NGrid</name>
