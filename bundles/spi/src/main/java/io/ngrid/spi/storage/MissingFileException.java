@@ -12,7 +12,7 @@ public final class MissingFileException extends IOException {
      * @param path the file or directory, in printable form
      */
     public MissingFileException(String path) {
-        super(path + " was deleted, moved or replaced while in use: stop this process, then restore the directory");
+        super(path + " was deleted, moved or replaced while in use: stop this process, then put the directory back");
     }
 
     /**
