@@ -25,7 +25,7 @@ class KarafNodesIT {
     private static final String QUEUE = "orders";
     private static final String TARGET = "(ngrid.queue=" + QUEUE + ")";
     private static final int THREADS = 4;
-    private static final int MESSAGES = 1_000;
+    private static final int MESSAGES = 1_500;
     private static final Duration LONG = PlainCluster.LONG;
 
     @RegisterExtension
