@@ -156,7 +156,7 @@ final class JGroupsCluster implements Cluster {
             new Loopback(ports[number]),
             ping,
             new MERGE3(),
-            new FD_SOCK2(),
+            new FD_SOCK2().setOffset(10), // the default of 100 leads into the ports of another process
             new FD_ALL3(),
             new VERIFY_SUSPECT2(),
             new NAKACK2(),
