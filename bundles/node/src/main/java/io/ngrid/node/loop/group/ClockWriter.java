@@ -36,7 +36,7 @@ final class ClockWriter {
         }
     }
 
-    /** Whether the clock of an epoch has yet to reach a disk that accepts it. */
+    /** Whether the saved clock was last synchronized before an epoch. False after a failed write, so that nothing waits for it. */
     boolean isBehind(long epoch) {
         return saved.syncedEpoch() < epoch && !failing;
     }

@@ -328,7 +328,7 @@ final class RollbackDetector {
         } catch (UnfinishedException e) {
             if (!saveFailed) {
                 LOG.warn(
-                        "event=histories_not_saved node={} reason={}: check the disk; retrying every 10 s",
+                        "event=histories_not_saved node={} reason={}: check free space and open files; retrying every 10 s",
                         self.node(),
                         Printable.message(e.getMessage()));
             }

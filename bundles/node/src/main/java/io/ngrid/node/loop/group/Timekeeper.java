@@ -140,7 +140,7 @@ public final class Timekeeper {
         }
     }
 
-    /** Whether only the first entry of the last epoch tells its timeline after a restart, so that the log must keep it [T4]. */
+    /** Whether the log must keep the first entry of the last epoch, because the saved clock lacks its timeline [T4]. */
     boolean needsEpochStart() {
         return hasLevel(FeatureLevel.DOWNTIME) && writer.isBehind(log.last().epoch());
     }
