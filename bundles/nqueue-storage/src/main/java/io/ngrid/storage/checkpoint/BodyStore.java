@@ -25,6 +25,7 @@ import io.ngrid.storage.segment.StoreMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,6 +89,7 @@ public final class BodyStore implements Bodies {
 
     private final AtomicLong memoryBytes = new AtomicLong();
     private volatile @Nullable LogSharing sharing;
+    private volatile Map<Long, Long> bytesByQueue = Map.of();
     private long unsyncedBytes; // checkpoint thread only
 
     // Guarded by this.
@@ -130,6 +132,25 @@ public final class BodyStore implements Bodies {
         if (disk.exists(directory)) {
             StorageFailures.forceDirectory(disk, directory);
         }
+        measure(listed);
+    }
+
+    private void measure(Map<Long, List<ListedSegment>> listed) {
+        Map<Long, Long> sorted = new LinkedHashMap<>();
+        listed.entrySet().stream()
+                .map(queue -> Map.entry(
+                        queue.getKey(),
+                        queue.getValue().stream()
+                                .mapToLong(ListedSegment::length)
+                                .sum()))
+                .sorted(Map.Entry.<Long, Long>comparingByValue().reversed())
+                .forEach(queue -> sorted.put(queue.getKey(), queue.getValue()));
+        bytesByQueue = Collections.unmodifiableMap(sorted);
+    }
+
+    @Override
+    public Map<Long, Long> diskBytesByQueue() {
+        return bytesByQueue;
     }
 
     @Override
@@ -381,6 +402,7 @@ public final class BodyStore implements Bodies {
                 deleteUnlisted(number, queue, listed.getOrDefault(number, List.of()));
             }
         }
+        measure(listed);
     }
 
     private void deleteUnlisted(long number, Queue queue, List<ListedSegment> needed) {

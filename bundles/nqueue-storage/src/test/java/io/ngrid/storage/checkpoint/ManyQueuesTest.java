@@ -92,6 +92,21 @@ class ManyQueuesTest {
     }
 
     @Test
+    void reportsTheDiskSpaceOfEachQueueFromTheLargest() throws IOException {
+        put(3, 1, 1);
+        store.put(2, 2, new byte[5_000]);
+        store.release(3, 1, 1);
+        Map<Long, List<ListedSegment>> listed = checkpoint();
+
+        Map<Long, Long> bytes = store.diskBytesByQueue();
+        assertThat(bytes.keySet()).containsExactly(2L, 1L);
+        assertThat(bytes.get(2L)).isBetween(5_200L, 6_000L);
+        assertThat(store.diskBytesByQueue()).isSameAs(bytes);
+        open(disk.crash(Loss.ALL), listed);
+        assertThat(store.diskBytesByQueue()).isEqualTo(bytes);
+    }
+
+    @Test
     void longBacklogIsWrittenReadAndRecovered() throws IOException {
         put(1, 1, 1_000);
         Map<Long, List<ListedSegment>> listed = checkpoint();

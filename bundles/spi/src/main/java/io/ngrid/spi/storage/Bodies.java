@@ -101,4 +101,16 @@ public interface Bodies {
      * @return the bytes
      */
     long memoryBytes();
+
+    /**
+     * The disk space of each queue's bodies, as of the last published checkpoint. It includes released bodies whose
+     * space has not been reclaimed yet. Thread-safe; no I/O, and constant time.
+     *
+     * @return an immutable map from creation index to bytes that iterates from the largest queue to the smallest, and
+     *     omits queues without bodies on disk; the same instance until the next checkpoint
+     * @since 1.5
+     */
+    default Map<Long, Long> diskBytesByQueue() {
+        return Map.of();
+    }
 }
