@@ -27,6 +27,7 @@ public record ExpiryIndex(
         long held,
         long ordered,
         long dedupKeys,
+        QueueMemory memory,
         long firstEffect) {
     public static final ExpiryIndex EMPTY = of(new Grace(0, 0), new Grace(0, 0));
 
@@ -88,7 +89,8 @@ public record ExpiryIndex(
             Grace timerGrace,
             long held,
             long ordered,
-            long dedupKeys) {
+            long dedupKeys,
+            QueueMemory memory) {
         this(
                 deadlines,
                 windows,
@@ -97,12 +99,14 @@ public record ExpiryIndex(
                 held,
                 ordered,
                 dedupKeys,
+                memory,
                 Math.min(timerGrace.firstEffect(deadlines), leaseGrace.firstEffect(windows)));
     }
 
     /** An index without queues and maps. */
     public static ExpiryIndex of(Grace leaseGrace, Grace timerGrace) {
-        return new ExpiryIndex(OrderedMap.empty(), OrderedMap.empty(), leaseGrace, timerGrace, 0, 0, 0);
+        return new ExpiryIndex(
+                OrderedMap.empty(), OrderedMap.empty(), leaseGrace, timerGrace, 0, 0, 0, QueueMemory.NONE);
     }
 
     /**
@@ -112,7 +116,8 @@ public record ExpiryIndex(
      */
     ExpiryIndex withGracePeriod(long before, long now, boolean planned) {
         Grace timers = planned ? timerGrace : timerGrace.restarted(before, now);
-        return new ExpiryIndex(deadlines, windows, leaseGrace.restarted(before, now), timers, held, ordered, dedupKeys);
+        return new ExpiryIndex(
+                deadlines, windows, leaseGrace.restarted(before, now), timers, held, ordered, dedupKeys, memory);
     }
 
     /** The end of the grace period of leases, locks and deduplication windows. */
@@ -161,7 +166,16 @@ public record ExpiryIndex(
         long oldDeadline = before == null ? DeliveryRecord.NO_DEADLINE : before.deadline();
         long newDeadline = after == null ? DeliveryRecord.NO_DEADLINE : after.deadline();
         return changed(any.settings().name(), oldDeadline, newDeadline, heldIn(after) - heldIn(before))
-                .keysChanged(any.settings().name(), before, after);
+                .keysChanged(any.settings().name(), before, after)
+                .with(memory.changed(any.settings().name(), before, after));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // all instances are equal
+    private ExpiryIndex with(QueueMemory changed) {
+        return changed == memory
+                ? this
+                : new ExpiryIndex(
+                        deadlines, windows, leaseGrace, timerGrace, held, ordered, dedupKeys, changed, firstEffect);
     }
 
     /** Accounts for a change of a map. A null argument means that it was created or deleted. */
@@ -211,6 +225,7 @@ public record ExpiryIndex(
                 held + moreHeld,
                 ordered + moreOrdered,
                 dedupKeys + moreKeys,
+                memory,
                 newDeadlines == deadlines && newWindows == windows
                         ? firstEffect
                         : Math.min(timerGrace.firstEffect(newDeadlines), leaseGrace.firstEffect(newWindows)));

@@ -324,6 +324,11 @@ public record GridState(
         return bytes;
     }
 
+    /** The estimated heap usage of the element state of all queues, and the queues that use much of it. */
+    public QueueMemory queuesMemory() {
+        return expiry.memory();
+    }
+
     /** The element counts of a queue, including its dead letters [Q20]. */
     public QueueCounts counts(QueueState queue) {
         String name = queue.deadLetters();

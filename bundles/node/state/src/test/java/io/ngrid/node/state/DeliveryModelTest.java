@@ -223,6 +223,13 @@ class DeliveryModelTest {
         assertThat(counts.polled()).isEqualTo(model.polled);
         assertThat(counts.dropped()).isEqualTo(model.cleared);
         assertThat(grid.state.expiry().held()).isEqualTo(counts.inFlight() + counts.waiting() + counts.dead());
+        assertThat(grid.state.queuesMemory().bytes())
+                .isEqualTo(grid.state
+                        .queues()
+                        .values()
+                        .map(queue -> queue.memoryBytes())
+                        .sum()
+                        .longValue());
         assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
         assertThat(grid.bodies.matches(grid.state)).isTrue();
     }

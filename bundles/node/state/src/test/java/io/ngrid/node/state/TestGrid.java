@@ -103,7 +103,8 @@ public final class TestGrid {
                         real.timerGrace(),
                         real.held(),
                         ordered,
-                        dedupKeys),
+                        dedupKeys,
+                        real.memory()),
                 state.locks());
     }
 

@@ -182,7 +182,7 @@ class ActionLimitsTest {
             GridState real = script.state();
             ExpiryIndex none = ExpiryIndex.EMPTY;
             ExpiryIndex expiries = new ExpiryIndex(
-                    real.expiry().deadlines(), none.windows(), none.leaseGrace(), none.timerGrace(), held, 0, 0);
+                    real.expiry().deadlines(), none.windows(), none.leaseGrace(), none.timerGrace(), held, 0, 0, real.queuesMemory());
             script.requests.applied(
                     new GridState(
                             real.appliedIndex(),

@@ -52,6 +52,15 @@ record DeliveryState(
         return held.inFlight() + held.returned() > 0;
     }
 
+    long memoryBytes() {
+        return 60L * early.lengths().size()
+                + 96L * records.size()
+                + 16L * offerTimes.times().length
+                + 1_120L * sizes.blocks().size()
+                + 160L * ordering.keys().size()
+                + 40L * dedup.size();
+    }
+
     /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     long earliestDeadline() {
         return records.aggregate();

@@ -152,6 +152,14 @@ public final class QueueState {
         return size() + deliveries.held().all();
     }
 
+    /**
+     * The estimated heap that the state of the elements and the deduplication keys retain, in constant time. It excludes bodies and the
+     * dead-letter queue. Equal states can have different estimates, so it must not affect the result of an entry.
+     */
+    public long memoryBytes() {
+        return deliveries.memoryBytes() + (origin == null ? 0 : 280 * totalSize());
+    }
+
     /** The lowest sequence of any element, ready or not; {@link Long#MAX_VALUE} if the queue is empty. */
     public long lowestSequence() {
         Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(0);
