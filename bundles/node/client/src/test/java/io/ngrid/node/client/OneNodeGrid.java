@@ -266,7 +266,7 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     }
 
     public int waiters(String queue) {
-        return onLoop(grid -> grid.proxy.waiters().getOrDefault(queue, 0));
+        return onLoop(grid -> Objects.requireNonNullElse(grid.proxy.waiters().get(queue), 0));
     }
 
     public long count(Class<? extends Request> type) {

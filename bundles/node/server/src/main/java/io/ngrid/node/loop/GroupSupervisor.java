@@ -13,6 +13,7 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.membership.RefillPolicy;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
@@ -76,7 +77,7 @@ final class GroupSupervisor implements GroupHost {
                 transport == null ? List.of() : transport.peers(),
                 node.proxy(),
                 node.published.state());
-        node.published.publish(status);
+        node.published.publish(status, node.status.catalogVersion());
         return status;
     }
 
@@ -184,6 +185,7 @@ final class GroupSupervisor implements GroupHost {
         }
         node.setGroup(group);
         node.published.groupOpened(bootstrap.state());
+        node.status.stateReplaced();
         // Before anything is applied, the level is that of the formation entry.
         advance(bootstrap.state(), bootstrap.applied().level());
         group.start();
@@ -315,6 +317,7 @@ final class GroupSupervisor implements GroupHost {
     private void forgetCluster() {
         node.identity.opened(storage().identity());
         node.published.reset();
+        node.status.stateReplaced();
     }
 
     // ---- callbacks from the group
@@ -325,7 +328,8 @@ final class GroupSupervisor implements GroupHost {
     }
 
     @Override
-    public void applied(GridState state) {
+    public void applied(GridState state, ChangedNames names) {
+        node.status.applied(names);
         advance(state, state.level());
     }
 

@@ -29,6 +29,7 @@ final class PublishedState {
     private volatile @Nullable GridState state;
     private volatile int level = GridClient.UNKNOWN;
     private volatile @Nullable NodeStatus status;
+    private long catalogVersion;
     private final NavigableMap<Distrust, String> distrust = new ConcurrentSkipListMap<>();
 
     PublishedState(NodeId node, Runnable notifyListeners) {
@@ -69,10 +70,12 @@ final class PublishedState {
         trust(Distrust.DIVIDED);
     }
 
-    void publish(NodeStatus next) {
+    /** @param catalog see {@link StatusBuilder#catalogVersion} */
+    void publish(NodeStatus next, long catalog) {
         NodeStatus previous = status;
         status = next;
-        if (previous == null || StatusBuilder.isSignificantChange(previous, next)) {
+        if (previous == null || catalog != catalogVersion || StatusBuilder.isSignificantChange(previous, next)) {
+            catalogVersion = catalog;
             notifyListeners.run();
         }
     }

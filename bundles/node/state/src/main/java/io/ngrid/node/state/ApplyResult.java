@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome of a command; null for other kinds of entry
  * @param bodies changes to apply to the body store, in order
  * @param changes changes to maps, in order
+ * @param names the queues and maps that the entry may have changed
  */
 public record ApplyResult(
-        GridState state, @Nullable Outcome outcome, List<BodyChange> bodies, List<MapChange> changes) {}
+        GridState state,
+        @Nullable Outcome outcome,
+        List<BodyChange> bodies,
+        List<MapChange> changes,
+        ChangedNames names) {}

@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.consumer.Standing;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
@@ -61,6 +62,12 @@ public final class DeliveryStanding {
         return lease == null || lease.deadline() <= replica.expiry().graceEnd()
                 ? UNKNOWN
                 : lease.deadline() - leaseNanos - ROUNDING_NANOS;
+    }
+
+    /** Whether the replica shows all elements of a receive from a queue as still leased to it. */
+    public static boolean isLeased(GridState replica, String queue, Result.Received received) {
+        QueueState state = replica.queue(queue);
+        return state != null && state.created() == received.queue() && state.isLeasedTo(received);
     }
 
     private static @Nullable DeliveryRecord lease(QueueState queue, DeliveryRef id) {

@@ -58,8 +58,10 @@ final class Execution implements Action.Executor {
     private final MapExecution mapExecution;
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
+    private final ChangedNames names = new ChangedNames();
     private Map<String, QueueState> queues;
     private Map<String, MapState> maps;
+    private long mapsMemory;
     private Map<UUID, SessionState> sessions;
     private Map<UUID, EndedSession> ended;
     private Tombstones tombstones;
@@ -81,6 +83,7 @@ final class Execution implements Action.Executor {
         level = before.level();
         queues = before.queues();
         maps = before.maps();
+        mapsMemory = before.mapsMemory();
         sessions = before.sessions();
         ended = before.ended();
         tombstones = before.tombstones();
@@ -156,7 +159,8 @@ final class Execution implements Action.Executor {
                 expiry,
                 producers,
                 locks,
-                transitions == 0 ? hash : RunningHash.mixed(hash, transitions));
+                transitions == 0 ? hash : RunningHash.mixed(hash, transitions),
+                mapsMemory);
     }
 
     // ---- used by the handlers
@@ -271,17 +275,21 @@ final class Execution implements Action.Executor {
             expiry = expiry.changed(before, after);
         }
         queues = queues.put(after.settings().name(), after);
+        names.addQueue(after.settings().name());
     }
 
     void delete(QueueState queue) {
         queueExecution.release(queue);
         expiry = expiry.changed(queue, null);
         queues = queues.remove(queue.settings().name());
+        names.addQueue(queue.settings().name());
     }
 
     void delete(MapState map) {
         expiry = expiry.changed(map, null);
         maps = maps.remove(map.settings().name());
+        mapsMemory -= map.memory();
+        names.addMap(map.settings().name());
         changes.add(new MapChange(map.settings().name(), index, null, null));
     }
 
@@ -311,18 +319,20 @@ final class Execution implements Action.Executor {
     record Savepoint(
             Map<String, QueueState> queues,
             Map<String, MapState> maps,
+            long mapsMemory,
             ExpiryIndex expiry,
             boolean used,
             int bodies,
             int changes) {}
 
     Savepoint savepoint() {
-        return new Savepoint(queues, maps, expiry, used, bodies.size(), changes.size());
+        return new Savepoint(queues, maps, mapsMemory, expiry, used, bodies.size(), changes.size());
     }
 
     void rollBack(Savepoint savepoint) {
         queues = savepoint.queues();
         maps = savepoint.maps();
+        mapsMemory = savepoint.mapsMemory();
         expiry = savepoint.expiry();
         used = savepoint.used();
         bodies.subList(savepoint.bodies(), bodies.size()).clear();
@@ -527,7 +537,11 @@ final class Execution implements Action.Executor {
     }
 
     void put(MapState map) {
-        maps = maps.put(map.settings().name(), map);
+        String name = map.settings().name();
+        MapState replaced = map(name);
+        mapsMemory += map.memory() - (replaced == null ? 0 : replaced.memory());
+        maps = maps.put(name, map);
+        names.addMap(name);
     }
 
     void markUsed() {
@@ -540,6 +554,10 @@ final class Execution implements Action.Executor {
 
     List<MapChange> changes() {
         return changes;
+    }
+
+    ChangedNames names() {
+        return names;
     }
 
     static Result unknownQueue(String name) {

@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended sessions that must not be reopened, by ID
  * @param used whether the log has ever held an element, a map entry or a second member [M1]
  * @param hash the running hash of all applied entries and their outcomes
+ * @param mapsMemory the estimated heap usage of all maps, in bytes. Every write needs it, so it is stored [Q35]
  */
 public record GridState(
         long appliedIndex,
@@ -71,7 +72,8 @@ public record GridState(
         ExpiryIndex expiry,
         Producers producers,
         Locks locks,
-        long hash)
+        long hash,
+        long mapsMemory)
         implements StateView {
 
     /** The state before the first entry. */
@@ -92,6 +94,42 @@ public record GridState(
             Locks.NONE,
             0);
 
+    /** Derives {@link #mapsMemory} from all maps. */
+    public GridState(
+            long appliedIndex,
+            long appliedEpoch,
+            long time,
+            @Nullable Configuration configuration,
+            @Nullable Configuration formation,
+            Map<String, QueueState> queues,
+            Map<String, MapState> maps,
+            Map<UUID, SessionState> sessions,
+            Map<UUID, EndedSession> ended,
+            Tombstones tombstones,
+            boolean used,
+            ExpiryIndex expiry,
+            Producers producers,
+            Locks locks,
+            long hash) {
+        this(
+                appliedIndex,
+                appliedEpoch,
+                time,
+                configuration,
+                formation,
+                queues,
+                maps,
+                sessions,
+                ended,
+                tombstones,
+                used,
+                expiry,
+                producers,
+                locks,
+                hash,
+                maps.foldLeft(0L, (bytes, map) -> bytes + map._2.memory()));
+    }
+
     /**
      * Applies the next entry. A malformed command produces a failed outcome, never an exception.
      *
@@ -111,7 +149,11 @@ public record GridState(
             execution.configure(configuration, latest);
         }
         return new ApplyResult(
-                execution.stateAfter(this, entry, latest, outcome), outcome, execution.bodies(), execution.changes());
+                execution.stateAfter(this, entry, latest, outcome),
+                outcome,
+                execution.bodies(),
+                execution.changes(),
+                execution.names());
     }
 
     private void checkNext(LogEntry entry) {
@@ -232,7 +274,8 @@ public record GridState(
                 expiry,
                 producers,
                 locks,
-                hash);
+                hash,
+                mapsMemory);
     }
 
     /** Evaluates a query. The byte arrays in the answer belong to the state and must not be modified. */
@@ -313,15 +356,6 @@ public record GridState(
      */
     public boolean isProvisional() {
         return !used;
-    }
-
-    /** The estimated heap usage of all maps, in bytes. */
-    public long mapsMemory() {
-        long bytes = 0;
-        for (MapState map : maps.values()) {
-            bytes += map.memory();
-        }
-        return bytes;
     }
 
     /** The estimated heap usage of the element state of all queues, and the queues that use much of it. */

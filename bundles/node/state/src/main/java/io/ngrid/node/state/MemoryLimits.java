@@ -7,18 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bounds the state that every node keeps on its heap: maps, and in-flight, delayed and dead-lettered elements [Q16].
  * The leader checks the applied state before it proposes, so operations that are already in flight can exceed a limit.
- * Not thread-safe.
  */
 public final class MemoryLimits {
     private static final long MAX_HELD = 2_000_000;
     private static final long HELD_RESERVE = 100_000;
 
     private final long maxMapBytes;
-
-    /** Compared by identity, so that writes to queues do not cause a recount. */
-    private @Nullable Object countedMaps;
-
-    private long mapBytes;
 
     /** Creates the limits for a value of {@code maps.memory.max}. */
     public MemoryLimits(long maxMapBytes) {
@@ -27,10 +21,7 @@ public final class MemoryLimits {
 
     /** Returns the reason for rejecting an action, or null if it uses no more of an exhausted resource. */
     public @Nullable String rejection(GridState state, Action action) {
-        if (countedMaps != state.maps()) {
-            countedMaps = state.maps();
-            mapBytes = state.mapsMemory();
-        }
+        long mapBytes = state.mapsMemory();
         long held = state.expiry().held();
         if (mapBytes < maxMapBytes && held < MAX_HELD) {
             return null;

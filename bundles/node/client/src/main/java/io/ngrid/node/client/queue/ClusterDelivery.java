@@ -18,6 +18,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
+import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,8 +137,11 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
         // Until this node has applied the receive, it counts this element as ready.
         return ready > 1
                 || (ready == 1
-                        && state.hasElements(new Result.Received(
-                                id.created(), id.receipt(), List.of(id.sequence()), List.of((long) attempt))));
+                        && DeliveryStanding.isLeased(
+                                state,
+                                id.queue(),
+                                new Result.Received(
+                                        id.created(), id.receipt(), List.of(id.sequence()), List.of((long) attempt))));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
+import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import java.time.Duration;
@@ -249,7 +250,7 @@ final class QueueReceiver<E> {
         Query info = new Query.QueueInfo(queue);
         Answer.Queue answer = received != null
                         && state != null
-                        && state.hasElements(received)
+                        && DeliveryStanding.isLeased(state, queue, received)
                         && state.query(info) instanceof Answer.Queue local
                 ? local
                 : calls.read(Answer.Queue.class, info);

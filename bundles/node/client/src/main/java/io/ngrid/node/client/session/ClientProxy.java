@@ -6,6 +6,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.SessionExpiredException;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Outcome;
@@ -15,7 +16,6 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +126,7 @@ public final class ClientProxy {
     }
 
     /** The number of calls that wait for an element or for capacity, for each queue that has any. */
-    public Map<String, Integer> waiters() {
+    public OrderedMap<String, Integer> waiters() {
         return waiting.counts();
     }
 

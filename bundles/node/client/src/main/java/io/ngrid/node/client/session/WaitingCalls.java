@@ -1,6 +1,7 @@
 package io.ngrid.node.client.session;
 
 import io.ngrid.node.client.GridClient.WriteResult;
+import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -26,7 +28,8 @@ final class WaitingCalls {
 
     private final Map<Key, TreeMap<Long, PendingWrite>> lists = new LinkedHashMap<>();
     private final Map<Key, Integer> reported = new LinkedHashMap<>();
-    private final Set<Key> changed = new LinkedHashSet<>();
+    private Set<Key> changed = new LinkedHashSet<>();
+    private OrderedMap<String, Integer> counts = OrderedMap.empty();
     private long first;
     private long last;
 
@@ -39,7 +42,7 @@ final class WaitingCalls {
         call.position = call.waitedBefore && !key.room ? --first : ++last;
         call.waitedBefore = true;
         lists.computeIfAbsent(key, k -> new TreeMap<>()).put(call.position, call);
-        changed.add(key);
+        changed(key, 1);
     }
 
     void remove(PendingWrite call) {
@@ -51,7 +54,13 @@ final class WaitingCalls {
         if (list.isEmpty()) {
             lists.remove(key);
         }
+        changed(key, -1);
+    }
+
+    private void changed(Key key, int calls) {
         changed.add(key);
+        int count = Objects.requireNonNullElse(counts.get(key.queue), 0) + calls;
+        counts = count == 0 ? counts.remove(key.queue) : counts.put(key.queue, count);
     }
 
     @Nullable
@@ -77,13 +86,13 @@ final class WaitingCalls {
                 leader.accept(new Request.Interest(key.queue(), key.room(), waiters));
             }
         }
-        changed.clear();
+        if (!changed.isEmpty()) {
+            changed = new LinkedHashSet<>(); // clearing would visit every slot that a leader change has added [Q35]
+        }
     }
 
     /** The number of waiting calls by queue name. */
-    Map<String, Integer> counts() {
-        Map<String, Integer> counts = new LinkedHashMap<>();
-        lists.forEach((key, list) -> counts.merge(key.queue(), list.size(), Integer::sum));
+    OrderedMap<String, Integer> counts() {
         return counts;
     }
 

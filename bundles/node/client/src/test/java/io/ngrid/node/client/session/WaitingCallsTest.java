@@ -25,7 +25,7 @@ class WaitingCallsTest {
         assertThat(script.sent()).containsExactly("write 1 floor 1 poll");
         script.empty(1);
         assertThat(script.sent()).containsExactly("interest elements 1");
-        assertThat(script.proxy.waiters()).containsEntry("q", 1);
+        assertThat(script.proxy.waiters().get("q")).isEqualTo(1);
         script.wake(7);
         assertThat(script.sent()).containsExactly("write 2 floor 2 wake 7 poll", "interest elements 0");
         script.polled(2, "x");

@@ -3,6 +3,7 @@ package io.ngrid.node.loop.apply;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.BodyChanges;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.LogEntry;
@@ -26,8 +27,14 @@ public final class Applier {
          * @param outcomes the outcomes of its commands, in index order
          * @param hashes the running hash after each entry
          * @param changes its changes to maps
+         * @param names the queues and maps that it may have changed
          */
-        void applied(GridState state, List<AppliedCommand> outcomes, long[] hashes, List<MapChange> changes);
+        void applied(
+                GridState state,
+                List<AppliedCommand> outcomes,
+                long[] hashes,
+                List<MapChange> changes,
+                ChangedNames names);
     }
 
     /** A command's log entry and its outcome. */
@@ -68,6 +75,7 @@ public final class Applier {
         List<AppliedCommand> outcomes = new ArrayList<>(entries.size());
         long[] hashes = new long[entries.size()];
         List<MapChange> changes = new ArrayList<>();
+        ChangedNames names = new ChangedNames();
         int count = 0;
 
         for (LogEntry entry : entries) {
@@ -77,6 +85,7 @@ public final class Applier {
             BodyChanges.apply(applied.bodies(), bodies);
             next = applied.state();
             changes.addAll(applied.changes());
+            names.addAll(applied.names());
             hashes[count++] = next.hash();
             Outcome outcome = applied.outcome();
             if (outcome != null) {
@@ -86,7 +95,7 @@ public final class Applier {
         state = next; // publishes a command's deduplication marks and effects atomically [H01]
         partiallyApplied = false;
 
-        listener.applied(next, outcomes, hashes, changes);
+        listener.applied(next, outcomes, hashes, changes, names);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.ngrid.node.loop.apply;
 
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.loop.lanes.GroupLanes;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.EpochStart;
@@ -34,7 +35,7 @@ public final class ApplyScheduler {
 
     /** Notified of each applied batch, on the event loop. */
     public interface Listener {
-        void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes);
+        void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, ChangedNames names);
     }
 
     private final ChangeLog log;
@@ -73,9 +74,9 @@ public final class ApplyScheduler {
         this.bodies = bodies;
         this.lanes = lanes;
         this.listener = listener;
-        this.applier = new Applier(start, bodies, (state, outcomes, hashes, changes) -> {
+        this.applier = new Applier(start, bodies, (state, outcomes, hashes, changes, names) -> {
             maps.accept(state, changes);
-            lanes.loop().execute(() -> applied(state, outcomes, hashes));
+            lanes.loop().execute(() -> applied(state, outcomes, hashes, names));
         });
         this.commitIndex = start.appliedIndex();
         this.submittedIndex = start.appliedIndex();
@@ -130,13 +131,13 @@ public final class ApplyScheduler {
         };
     }
 
-    private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes) {
+    private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, ChangedNames names) {
         if (stopped) {
             return;
         }
         inFlightBytes -= batchBytes.remove();
         completedIndex = state.appliedIndex();
-        listener.applied(state, outcomes, hashes);
+        listener.applied(state, outcomes, hashes, names);
         schedule();
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
@@ -22,7 +23,7 @@ public interface GroupHost extends FollowerResponder.LocalCalls {
     void configuring(Configuration configuration);
 
     /** A batch of entries was applied. */
-    void applied(GridState state);
+    void applied(GridState state, ChangedNames names);
 
     /** A batch changed maps. Called on the thread that applied it, which may not be the event loop. */
     void mapsChanged(GridState state, List<MapChange> changes);

@@ -15,6 +15,7 @@ import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.NotLeaderResponder;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -294,15 +295,15 @@ public final class ReplicatedGroup {
         }
     }
 
-    private void applied(GridState applied, List<Applier.AppliedCommand> commands, long[] hashes) {
+    private void applied(GridState applied, List<Applier.AppliedCommand> commands, long[] hashes, ChangedNames names) {
         state.now = lanes.nanoTime();
         replication.reportDeadline(applied.nextDeadline());
         agreement.applied(applied.appliedIndex(), hashes);
         compareStates();
         if (state.role != null) {
-            state.role.requests.applied(applied, commands, state.now);
+            state.role.requests.applied(applied, commands, names, state.now);
         }
-        host.applied(applied);
+        host.applied(applied, names);
         replication.completeLocalCalls(commands);
     }
 

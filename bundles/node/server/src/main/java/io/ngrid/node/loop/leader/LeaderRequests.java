@@ -9,6 +9,7 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.Member;
@@ -237,8 +238,9 @@ public final class LeaderRequests {
     // ---- progress of the log
 
     /** Called with each newly applied state, and the outcomes of the commands that led to it. */
-    public void applied(GridState newState, List<Applier.AppliedCommand> outcomes, long now) {
+    public void applied(GridState newState, List<Applier.AppliedCommand> outcomes, ChangedNames names, long now) {
         state = newState;
+        names.queues().forEach(wakes::queueChanged);
         proposals.recordOutcomes(outcomes, now);
         if (!ready && state.appliedIndex() >= noOpIndex) {
             ready = true;
@@ -345,9 +347,7 @@ public final class LeaderRequests {
             reject(queued.from(), queued.request(), new Rejection(RejectReason.OVERLOADED, message));
         }
         reads.expire(now);
-        if (!wakes.isEmpty()) {
-            wakes.dispatch(state, now);
-        }
+        wakes.dispatch(state, now);
     }
 
     /** This is not a caller's write, so it does not need a write quorum [R2]. */

@@ -8,8 +8,10 @@ import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +99,9 @@ final class WakeScheduler {
             pauseEndsNanos = nowNanos + PAUSE_NANOS;
         }
 
-        boolean isEmpty() {
-            return waiters.isEmpty() && outstanding.isEmpty() && tooLarge == null;
+        /** Whether only a change of the waiters or of the queue can lead to another wake. */
+        boolean isIdle() {
+            return outstanding.isEmpty() && tooLarge == null;
         }
 
         int available(Member member) {
@@ -110,6 +113,10 @@ final class WakeScheduler {
     private final long lifetimeNanos;
     private final Map<Key, WaitList> queues = new LinkedHashMap<>();
     private final Map<Long, WaitList> listsByWake = new HashMap<>();
+
+    /** The lists that the next {@link #dispatch} visits: those that have changed or are not idle [Q35]. */
+    private final Set<WaitList> active = new LinkedHashSet<>();
+
     private long lastNumber;
 
     WakeScheduler(long lifetimeNanos, BiConsumer<Member, Response.Wake> out) {
@@ -124,7 +131,20 @@ final class WakeScheduler {
         } else {
             list.waiters.remove(from);
         }
-        removeIfEmpty(list);
+        active.add(list);
+    }
+
+    /** Called when an entry may have changed the ready elements or the free capacity of a queue. */
+    void queueChanged(String queue) {
+        activate(new Key(queue, false));
+        activate(new Key(queue, true));
+    }
+
+    private void activate(Key key) {
+        WaitList list = queues.get(key);
+        if (list != null) {
+            active.add(list);
+        }
     }
 
     void proposed(long number, Action action) {
@@ -155,29 +175,32 @@ final class WakeScheduler {
         WaitList list = listsByWake.remove(number);
         if (list != null) {
             list.end(number);
-            removeIfEmpty(list);
         }
     }
 
     void disconnected(Member member) {
-        for (WaitList list : List.copyOf(queues.values())) {
-
-            list.waiters.remove(member);
+        for (WaitList list : queues.values()) {
+            if (list.waiters.remove(member) != null) {
+                active.add(list);
+            }
             removeWakes(list, wake -> wake.member.equals(member));
-            removeIfEmpty(list);
         }
     }
 
-    /** Sends as many wakes as there are elements or free slots. Called whenever either may have changed. */
+    /** Sends as many wakes as there are elements or free slots. Called whenever either may have changed, and periodically. */
     void dispatch(GridState state, long nowNanos) {
-        for (WaitList list : List.copyOf(queues.values())) {
-
+        for (WaitList list : List.copyOf(active)) {
             removeWakes(list, wake -> wake.expiresNanos - nowNanos <= 0 && !wake.proposed);
             long ready = list.limit(state, nowNanos);
             while (list.outstanding.size() < ready && wakeNext(list, nowNanos)) {
                 // wake the next waiter
             }
-            removeIfEmpty(list);
+            if (list.isIdle()) {
+                active.remove(list);
+                if (list.waiters.isEmpty()) {
+                    queues.remove(list.key);
+                }
+            }
         }
     }
 
@@ -209,16 +232,5 @@ final class WakeScheduler {
             list.end(number);
             listsByWake.remove(number);
         });
-    }
-
-    private void removeIfEmpty(WaitList list) {
-        if (list.isEmpty()) {
-            queues.remove(list.key);
-        }
-    }
-
-    /** Whether there are no waiters. While there are any, {@link #dispatch} must be called periodically. */
-    boolean isEmpty() {
-        return queues.isEmpty();
     }
 }

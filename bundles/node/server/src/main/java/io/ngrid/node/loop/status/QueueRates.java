@@ -1,11 +1,10 @@
 package io.ngrid.node.loop.status;
 
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
+import io.ngrid.node.collect.OrderedMap;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The offer and take rates of each queue, averaged over the last ten seconds. Event loop only. */
+/** The offer and take rates of queues, averaged over the last ten seconds. Idle queues cost nothing [Q35]. Immutable. */
 final class QueueRates {
     private static final long SECOND = 1_000_000_000L;
     private static final long WINDOW = 10 * SECOND;
@@ -18,37 +17,64 @@ final class QueueRates {
      */
     record Rate(double offered, double taken) {}
 
-    private record Sample(long nanos, long offered, long taken) {
-        Rate rateUntil(Sample later) {
-            double seconds = (later.nanos - nanos) / (double) SECOND;
-            return seconds <= 0
-                    ? new Rate(0, 0)
-                    : new Rate((later.offered - offered) / seconds, (later.taken - taken) / seconds);
-        }
+    /**
+     * The elements that entered and left a queue.
+     *
+     * @param created the queue's creation index, which distinguishes it from a deleted queue with the same name
+     */
+    record Traffic(long created, long offered, long taken) {}
+
+    private record Interval(long startNanos, OrderedMap<String, Traffic> traffic) {}
+
+    /** Oldest first. All but the last are at least one second long. */
+    private final List<Interval> intervals;
+
+    private final long endNanos;
+
+    private QueueRates(List<Interval> intervals, long endNanos) {
+        this.intervals = intervals;
+        this.endNanos = endNanos;
     }
 
-    /** Samples per queue, oldest first, at least one second apart. */
-    private final Map<String, ArrayDeque<Sample>> samples = new HashMap<>();
-
-    /** Records a queue's cumulative counters and returns its current rates. */
-    Rate update(String queue, long offered, long taken, long nowNanos) {
-        ArrayDeque<Sample> history = samples.computeIfAbsent(queue, name -> new ArrayDeque<>());
-        Sample now = new Sample(nowNanos, offered, taken);
-        Sample last = history.peekLast();
-        if (last != null && (offered < last.offered || taken < last.taken)) {
-            history.clear(); // the queue was deleted and recreated
-        }
-        if (history.isEmpty() || nowNanos - history.getLast().nanos >= SECOND) {
-            history.add(now);
-        }
-        while (history.size() > 1 && nowNanos - history.getFirst().nanos > WINDOW) {
-            history.remove();
-        }
-        return history.getFirst().rateUntil(now);
+    static QueueRates since(long nanos) {
+        return new QueueRates(List.of(new Interval(nanos, OrderedMap.empty())), nanos);
     }
 
-    /** Discards the samples of all other queues. */
-    void retain(Set<String> queues) {
-        samples.keySet().retainAll(queues);
+    /** Extends the measurement to a later time. */
+    QueueRates until(long nowNanos) {
+        List<Interval> next = new ArrayList<>(intervals);
+        if (endNanos - next.get(next.size() - 1).startNanos >= SECOND) {
+            next.add(new Interval(endNanos, OrderedMap.empty()));
+        }
+        while (next.size() > 1 && nowNanos - next.get(0).startNanos > WINDOW) {
+            next.remove(0);
+        }
+        return new QueueRates(next, nowNanos);
+    }
+
+    /** Adds traffic that occurred during the latest extension. */
+    QueueRates plus(String queue, Traffic more) {
+        List<Interval> next = new ArrayList<>(intervals);
+        Interval last = next.remove(next.size() - 1);
+        Traffic earlier = last.traffic.get(queue);
+        Traffic sum = earlier == null || earlier.created != more.created
+                ? more
+                : new Traffic(more.created, earlier.offered + more.offered, earlier.taken + more.taken);
+        next.add(new Interval(last.startNanos, last.traffic.put(queue, sum)));
+        return new QueueRates(next, endNanos);
+    }
+
+    Rate of(String queue, long created) {
+        long offered = 0;
+        long taken = 0;
+        for (Interval interval : intervals) {
+            Traffic traffic = interval.traffic.get(queue);
+            if (traffic != null && traffic.created == created) {
+                offered += traffic.offered;
+                taken += traffic.taken;
+            }
+        }
+        double seconds = (endNanos - intervals.get(0).startNanos) / (double) SECOND;
+        return seconds <= 0 ? new Rate(0, 0) : new Rate(offered / seconds, taken / seconds);
     }
 }

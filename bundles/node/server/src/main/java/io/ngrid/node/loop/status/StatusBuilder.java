@@ -1,18 +1,15 @@
 package io.ngrid.node.loop.status;
 
-import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
-import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.session.ClientProxy;
-import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.OldestHolder;
-import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -28,7 +25,6 @@ import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,15 +42,12 @@ public final class StatusBuilder {
 
     private static final long MAX_INTERVAL_NANOS = 1_000_000_000L;
 
-    /**
-     * A status lists every queue and map, so the interval grows with their number; otherwise it would monopolize the
-     * event loop.
-     */
+    /** Readers process all queues and maps of each new status, so the interval grows with their number, up to the idle interval. */
     private static final long INTERVAL_PER_STRUCTURE_NANOS = 100_000L;
 
     private final NGridConfig config;
     private final PeerTracker peers;
-    private final QueueRates rates = new QueueRates();
+    private final CatalogTracker catalog;
     private final QuorumMonitor quorumMonitor;
     private final MembershipWarning warning;
     private final long startedNanos;
@@ -71,6 +64,7 @@ public final class StatusBuilder {
         this.config = config;
         this.peers = peers;
         this.warning = warning;
+        this.catalog = new CatalogTracker(nowNanos);
         this.quorumMonitor =
                 new QuorumMonitor(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
         this.startedNanos = nowNanos;
@@ -88,15 +82,30 @@ public final class StatusBuilder {
         quorumMonitor.reconnecting(now);
     }
 
+    /** Called after each applied batch. */
+    public void applied(ChangedNames names) {
+        catalog.applied(names);
+    }
+
+    /** Called when the state changes other than by applying entries. */
+    public void stateReplaced() {
+        catalog.stateReplaced();
+    }
+
+    /** Differs between two statuses if a queue or map was created or deleted in between, or its settings changed. */
+    public long catalogVersion() {
+        return catalog.version();
+    }
+
     /** The latest time at which the next status is due. */
     public long deadlineNanos() {
-        return builtNanos + Math.max(MAX_INTERVAL_NANOS, minIntervalNanos);
+        return builtNanos + MAX_INTERVAL_NANOS;
     }
 
     public boolean isDue(
             long now, NodeState state, @Nullable ReplicatedGroup group, @Nullable GridState applied, int pending) {
         long age = now - builtNanos;
-        return age >= Math.max(IDLE_INTERVAL_NANOS, minIntervalNanos)
+        return age >= IDLE_INTERVAL_NANOS
                 || state != lastState
                 || !Objects.equals(lastLeader, group == null ? null : group.leader())
                 || age >= Math.max(BUSY_INTERVAL_NANOS, minIntervalNanos)
@@ -114,34 +123,13 @@ public final class StatusBuilder {
         return group == null ? LogPosition.ZERO : group.log().last();
     }
 
-    /** Whether the difference between two statuses must be reported to listeners. */
+    /** Whether the difference between two statuses, apart from their queues and maps, must be reported to listeners. */
     public static boolean isSignificantChange(NodeStatus before, NodeStatus after) {
         return before.state() != after.state()
                 || before.epoch() != after.epoch()
                 || !Objects.equals(before.leader(), after.leader())
                 || !before.reason().equals(after.reason())
-                || !before.voters().equals(after.voters())
-                || !queueSettings(before).equals(queueSettings(after))
-                || !mapSettings(before).equals(mapSettings(after));
-    }
-
-    private static List<Object> queueSettings(NodeStatus status) {
-        return status.queues().stream()
-                .<Object>map(queue -> List.of(
-                        queue.name(),
-                        queue.codec(),
-                        queue.classes(),
-                        queue.capacity(),
-                        queue.fullPolicy(),
-                        queue.settings()))
-                .toList();
-    }
-
-    private static List<Object> mapSettings(NodeStatus status) {
-        return status.maps().stream()
-                .<Object>map(map ->
-                        List.of(map.name(), map.keyCodec(), map.keyClasses(), map.valueCodec(), map.valueClasses()))
-                .toList();
+                || !before.voters().equals(after.voters());
     }
 
     public NodeStatus build(
@@ -155,8 +143,15 @@ public final class StatusBuilder {
             @Nullable GridState applied) {
         GridState state = applied == null ? GridState.EMPTY : applied;
         builtNanos = now;
-        minIntervalNanos = INTERVAL_PER_STRUCTURE_NANOS
-                * (state.queues().size() + state.maps().size());
+        minIntervalNanos = Math.min(
+                IDLE_INTERVAL_NANOS,
+                INTERVAL_PER_STRUCTURE_NANOS
+                        * (state.queues().size() + state.maps().size()));
+        catalog.update(state, now);
+        CatalogViews views = new CatalogViews(
+                group == null ? state : state.at(group.logTime()),
+                catalog.rates(),
+                proxy == null ? OrderedMap.empty() : proxy.waiters());
         lastState = nodeState;
         lastApplied = applied;
         lastLogEnd = logEnd(group);
@@ -224,8 +219,8 @@ public final class StatusBuilder {
                         failedHandshakes.getAsLong()),
                 state.level(),
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
-                group == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
-                maps(state),
+                group == null ? List.of() : views.queues(),
+                views.maps(),
                 group == null ? Duration.ZERO : group.downtimeMax(),
                 identity.version());
     }
@@ -277,68 +272,5 @@ public final class StatusBuilder {
             return DiskHealth.DAMAGED;
         }
         return group == null ? DiskHealth.UNKNOWN : group.disk();
-    }
-
-    private List<NodeStatus.QueueView> queues(GridState state, @Nullable ClientProxy proxy, long now) {
-        Map<String, Integer> waiters = proxy == null ? Map.of() : proxy.waiters();
-        List<NodeStatus.QueueView> views = new ArrayList<>();
-        for (QueueState queue : state.queues().values()) {
-            QueueSettings settings = queue.settings();
-            NodeStatus.DeliveryView deliveries = deliveries(state, queue);
-            QueueRates.Rate rate =
-                    rates.update(settings.name(), queue.offered(), queue.polled() + deliveries.acked(), now);
-            views.add(new NodeStatus.QueueView(
-                    settings.name(),
-                    settings.codec(),
-                    settings.classes(),
-                    queue.size(),
-                    settings.capacity(),
-                    settings.fullPolicy(),
-                    queue.offered(),
-                    queue.polled(),
-                    waiters.getOrDefault(settings.name(), 0),
-                    settings.deliveries(),
-                    deliveries,
-                    rate.offered(),
-                    rate.taken(),
-                    queue.isPaused()));
-        }
-        rates.retain(state.queues().keySet().toJavaSet());
-        return views;
-    }
-
-    private static NodeStatus.DeliveryView deliveries(GridState state, QueueState queue) {
-        QueueCounts counts = state.counts(queue);
-        String deadLetters = queue.deadLetters();
-        return new NodeStatus.DeliveryView(
-                deadLetters == null ? "" : deadLetters,
-                counts.inFlight(),
-                counts.waiting(),
-                counts.dead(),
-                counts.acked(),
-                counts.expired(),
-                counts.dropped(),
-                counts.redelivered(),
-                state.oldestNanos(queue) / 1_000_000,
-                OldestHolder.of(queue));
-    }
-
-    private static List<NodeStatus.MapView> maps(GridState state) {
-        return state.maps()
-                .values()
-                .map(map -> {
-                    MapSettings settings = map.settings();
-                    return new NodeStatus.MapView(
-                            settings.name(),
-                            settings.keyCodec(),
-                            settings.keyClasses(),
-                            settings.valueCodec(),
-                            settings.valueClasses(),
-                            map.size(),
-                            map.bytes(),
-                            map.puts(),
-                            map.removes());
-                })
-                .toJavaList();
     }
 }

@@ -28,7 +28,8 @@ class ApplierTest {
 
     private final List<LogEntry> log = new ArrayList<>();
     private final MemoryBodies bodies = new MemoryBodies();
-    private final Applier applier = new Applier(GridState.EMPTY, bodies, (state, outcomes, hashes, changes) -> {});
+    private final Applier applier =
+            new Applier(GridState.EMPTY, bodies, (state, outcomes, hashes, changes, names) -> {});
 
     private List<LogEntry> entries(Command... commands) {
         int from = log.size();

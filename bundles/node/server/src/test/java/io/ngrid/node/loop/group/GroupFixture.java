@@ -10,6 +10,7 @@ import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.replication.CoreReplicationFactory;
@@ -200,7 +201,7 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
     public void complete(Applier.AppliedCommand command) {}
 
     @Override
-    public void applied(GridState state) {}
+    public void applied(GridState state, ChangedNames names) {}
 
     @Override
     public void mapsChanged(GridState state, List<MapChange> changes) {}

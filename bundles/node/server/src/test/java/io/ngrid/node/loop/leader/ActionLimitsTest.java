@@ -30,6 +30,7 @@ import io.ngrid.node.loop.leader.ActionTable.Limit;
 import io.ngrid.node.loop.leader.ActionTable.Row;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
 import io.ngrid.testkit.GoldenTrace;
@@ -182,7 +183,14 @@ class ActionLimitsTest {
             GridState real = script.state();
             ExpiryIndex none = ExpiryIndex.EMPTY;
             ExpiryIndex expiries = new ExpiryIndex(
-                    real.expiry().deadlines(), none.windows(), none.leaseGrace(), none.timerGrace(), held, 0, 0, real.queuesMemory());
+                    real.expiry().deadlines(),
+                    none.windows(),
+                    none.leaseGrace(),
+                    none.timerGrace(),
+                    held,
+                    0,
+                    0,
+                    real.queuesMemory());
             script.requests.applied(
                     new GridState(
                             real.appliedIndex(),
@@ -201,6 +209,7 @@ class ActionLimitsTest {
                             real.locks(),
                             real.hash()),
                     List.of(),
+                    new ChangedNames(),
                     script.now);
             return this;
         }

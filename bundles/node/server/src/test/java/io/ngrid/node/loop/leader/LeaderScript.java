@@ -14,6 +14,7 @@ import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.WriteBatcher;
+import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.ClusterId;
@@ -81,7 +82,9 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     LeaderScript(RequestLimiter admission) {
         this.admission = admission;
         applier = new Applier(
-                GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> onApplied(state, outcomes));
+                GridState.EMPTY,
+                new MemoryBodies(),
+                (state, outcomes, hashes, changes, names) -> onApplied(state, outcomes, names));
         append(new Command.OpenSession(SESSION, NODE, 1));
         append(new Command.OpenSession(OTHER_SESSION, OTHER, 1));
         QueueSettings settings = new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT);
@@ -189,10 +192,10 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
         }
     }
 
-    private void onApplied(GridState state, List<Applier.AppliedCommand> outcomes) {
+    private void onApplied(GridState state, List<Applier.AppliedCommand> outcomes, ChangedNames names) {
         outcomes.forEach(command -> lastOutcome = command.outcome());
         if (requests != null) {
-            requests.applied(state, outcomes, now);
+            requests.applied(state, outcomes, names, now);
         }
     }
 

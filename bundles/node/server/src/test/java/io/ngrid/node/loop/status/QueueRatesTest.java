@@ -3,31 +3,41 @@ package io.ngrid.node.loop.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.loop.status.QueueRates.Rate;
-import java.util.Set;
+import io.ngrid.node.loop.status.QueueRates.Traffic;
 import org.junit.jupiter.api.Test;
 
 class QueueRatesTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final QueueRates rates = new QueueRates();
-
     @Test
     void averagesOverLastTenSeconds() {
-        assertThat(rates.update("q", 100, 10, 0)).isEqualTo(new Rate(0, 0));
-        assertThat(rates.update("q", 101, 10, SECOND / 2)).isEqualTo(new Rate(2, 0));
-        assertThat(rates.update("q", 110, 14, 2 * SECOND)).isEqualTo(new Rate(5, 2));
-        for (int second = 3; second <= 13; second++) {
-            rates.update("q", 110, 14, second * SECOND);
+        QueueRates rates = QueueRates.since(0);
+        assertThat(rates.of("q", 1)).isEqualTo(new Rate(0, 0));
+        rates = rates.until(SECOND / 2).plus("q", new Traffic(1, 1, 0));
+        assertThat(rates.of("q", 1)).isEqualTo(new Rate(2, 0));
+        rates = rates.until(2 * SECOND).plus("q", new Traffic(1, 9, 4));
+        assertThat(rates.of("q", 1)).isEqualTo(new Rate(5, 2));
+        for (int second = 3; second <= 10; second++) {
+            rates = rates.until(second * SECOND);
         }
-        assertThat(rates.update("q", 110, 14, 14 * SECOND)).isEqualTo(new Rate(0, 0));
+        assertThat(rates.of("q", 1)).isEqualTo(new Rate(1, 0.4));
+        assertThat(rates.until(11 * SECOND).of("q", 1)).isEqualTo(new Rate(0, 0));
+    }
+
+    @Test
+    void steadyTrafficGivesItsExactRate() {
+        QueueRates rates = QueueRates.since(0);
+        for (int quarter = 1; quarter <= 100; quarter++) {
+            rates = rates.until(quarter * SECOND / 4).plus("q", new Traffic(1, 25, 5));
+            assertThat(rates.of("q", 1)).isEqualTo(new Rate(100, 20));
+        }
     }
 
     @Test
     void resetsWhenQueueIsRecreated() {
-        rates.update("q", 100, 10, 0);
-        assertThat(rates.update("q", 3, 0, SECOND)).isEqualTo(new Rate(0, 0));
-        assertThat(rates.update("q", 5, 1, 2 * SECOND)).isEqualTo(new Rate(2, 1));
-        rates.retain(Set.of());
-        assertThat(rates.update("q", 500, 1, 3 * SECOND)).isEqualTo(new Rate(0, 0));
+        QueueRates rates = QueueRates.since(0).until(SECOND).plus("q", new Traffic(1, 100, 10));
+        assertThat(rates.of("q", 7)).isEqualTo(new Rate(0, 0));
+        assertThat(rates.until(2 * SECOND).plus("q", new Traffic(7, 4, 2)).of("q", 7))
+                .isEqualTo(new Rate(2, 1));
     }
 }

@@ -9,14 +9,17 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.api.NodeState;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.leader.MemoryBodies;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -73,7 +76,8 @@ class StatusBuilderTest {
                     new Command.Execute(
                             SESSION, log.size(), 1, List.of(), List.of(), new CatalogAction.CreateMap(settings)));
         }
-        Applier applier = new Applier(GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, changes) -> {});
+        Applier applier =
+                new Applier(GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, changes, names) -> {});
         applier.apply(log);
         return applier.state();
     }
@@ -88,10 +92,33 @@ class StatusBuilderTest {
      */
     @Test
     void notifiesListenersWhenMapClassListGrows() {
-        NodeStatus before = status("h", withClasses(List.of(List.of("a"))));
-        NodeStatus after = status("h", withClasses(List.of(List.of("a"), List.of("a", "b"))));
-        assertThat(StatusBuilder.isSignificantChange(before, after)).isTrue();
-        assertThat(StatusBuilder.isSignificantChange(after, after)).isFalse();
+        StatusBuilder builder = builder("h");
+        GridState state = withClasses(List.of(List.of("a")));
+        build(builder, "h", state);
+        long first = builder.catalogVersion();
+
+        state = apply(builder, state, new MapAction.PutAll("m", List.of(new byte[1]), List.of(new byte[1])));
+        assertThat(build(builder, "h", state).maps().get(0).size()).isEqualTo(1);
+        assertThat(builder.catalogVersion()).isEqualTo(first);
+
+        MapSettings longer = new MapSettings("m", "string", List.of(), "kryo", List.of("a", "b"));
+        state = apply(builder, state, new CatalogAction.CreateMap(longer));
+        build(builder, "h", state);
+        long second = builder.catalogVersion();
+        assertThat(second).isGreaterThan(first);
+
+        builder.stateReplaced();
+        build(builder, "h", state);
+        assertThat(builder.catalogVersion()).isGreaterThan(second);
+    }
+
+    private static GridState apply(StatusBuilder builder, GridState state, Action action) {
+        long index = state.appliedIndex() + 1;
+        Command command = new Command.Execute(SESSION, index - 1, 1, List.of(), List.of(), action);
+        ApplyResult result =
+                state.apply(new LogEntry(index, 1, index, EntryKind.COMMAND, CommandCodec.encode(command)));
+        builder.applied(result.names());
+        return result.state();
     }
 
     @Test

@@ -1,0 +1,133 @@
+package io.ngrid.node.loop.status;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.collect.OrderedMap;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.OldestHolder;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.view.NodeStatus.DeliveryView;
+import io.ngrid.spi.view.NodeStatus.MapView;
+import io.ngrid.spi.view.NodeStatus.QueueView;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lists of queues and maps in one status. The first thread that reads them builds them from immutable values, so the
+ * event loop must not read them [Q35]. Thread-safe.
+ */
+final class CatalogViews {
+    private record Source(GridState state, QueueRates rates, OrderedMap<String, Integer> waiters) {}
+
+    private record Views(List<QueueView> queues, List<MapView> maps) {}
+
+    /** Released when the views are built, so that a reader that keeps a status does not keep an old state. Guarded by this. */
+    private @Nullable Source source;
+
+    private volatile @Nullable Views views;
+
+    /** @param waiters the number of blocked calls, by queue */
+    CatalogViews(GridState state, QueueRates rates, OrderedMap<String, Integer> waiters) {
+        source = new Source(state, rates, waiters);
+    }
+
+    List<QueueView> queues() {
+        return new LazyList<>(() -> views().queues);
+    }
+
+    List<MapView> maps() {
+        return new LazyList<>(() -> views().maps);
+    }
+
+    private Views views() {
+        Views built = views;
+        return built != null ? built : build();
+    }
+
+    private synchronized Views build() {
+        Source from = source;
+        if (from != null) {
+            Views built = new Views(new ArrayList<>(), new ArrayList<>());
+            from.state.queues().forEach((name, queue) -> built.queues.add(view(from, queue)));
+            from.state.maps().forEach((name, map) -> built.maps.add(view(map)));
+            views = built;
+            source = null;
+        }
+        return Objects.requireNonNull(views);
+    }
+
+    private static QueueView view(Source from, QueueState queue) {
+        QueueSettings settings = queue.settings();
+        QueueRates.Rate rate = from.rates.of(settings.name(), queue.created());
+        return new QueueView(
+                settings.name(),
+                settings.codec(),
+                settings.classes(),
+                queue.size(),
+                settings.capacity(),
+                settings.fullPolicy(),
+                queue.offered(),
+                queue.polled(),
+                Objects.requireNonNullElse(from.waiters.get(settings.name()), 0),
+                settings.deliveries(),
+                deliveries(from.state, queue),
+                rate.offered(),
+                rate.taken(),
+                queue.isPaused());
+    }
+
+    private static DeliveryView deliveries(GridState state, QueueState queue) {
+        QueueCounts counts = state.counts(queue);
+        String deadLetters = queue.deadLetters();
+        return new DeliveryView(
+                deadLetters == null ? "" : deadLetters,
+                counts.inFlight(),
+                counts.waiting(),
+                counts.dead(),
+                counts.acked(),
+                counts.expired(),
+                counts.dropped(),
+                counts.redelivered(),
+                state.oldestNanos(queue) / 1_000_000,
+                OldestHolder.of(queue));
+    }
+
+    private static MapView view(MapState map) {
+        MapSettings settings = map.settings();
+        return new MapView(
+                settings.name(),
+                settings.keyCodec(),
+                settings.keyClasses(),
+                settings.valueCodec(),
+                settings.valueClasses(),
+                map.size(),
+                map.bytes(),
+                map.puts(),
+                map.removes());
+    }
+
+    private static final class LazyList<T> extends AbstractList<T> implements RandomAccess {
+        private final Supplier<List<T>> items;
+
+        LazyList(Supplier<List<T>> items) {
+            this.items = items;
+        }
+
+        @Override
+        public T get(int index) {
+            return items.get().get(index);
+        }
+
+        @Override
+        public int size() {
+            return items.get().size();
+        }
+    }
+}
