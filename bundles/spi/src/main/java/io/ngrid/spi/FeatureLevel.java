@@ -21,7 +21,7 @@ package io.ngrid.spi;
  *   <tr><td>8</td><td>offer options, conditional writes with a TTL, locks</td></tr>
  *   <tr><td>9</td><td>queue segments that share element bodies with the log</td></tr>
  *   <tr><td>10</td><td>breaking a lock; blocked elements in drop-oldest and redrive; sequences that continue in a
- * recreated queue; delays and TTLs that run through a leadership transfer</td></tr>
+ * recreated queue; delays and TTLs that run through a leadership transfer; the memory budget</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -84,6 +84,9 @@ public final class FeatureLevel {
 
     /** Delays and TTLs keep running during a planned leadership transfer. */
     public static final int PLANNED_TRANSFERS = 10;
+
+    /** Nodes report their memory limit, and one budget in bytes replaces the limits on the numbers of elements and keys. */
+    public static final int MEMORY_BUDGET = 10;
 
     /** The highest level that this version supports. */
     public static final int LATEST = 10;

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param replyRequested whether the receiver must reply immediately with a heartbeat, which itself requests no reply
  * @param state the running hash of the sender's state at the index currently being compared [R6]
  * @param refusesWrites whether the sender is a leader that rejects writes; used only in its followers' status [M9]
+ * @param queuesMemoryMax the heap in bytes that the sender has for the element state of queues [Q33]; 0 if it reports none
  */
 public record Heartbeat(
         long epoch,
@@ -46,8 +47,47 @@ public record Heartbeat(
         long echoEpoch,
         boolean replyRequested,
         StateHash state,
-        boolean refusesWrites)
+        boolean refusesWrites,
+        long queuesMemoryMax)
         implements Message {
+    /** A heartbeat that reports no memory limit. */
+    public Heartbeat(
+            long epoch,
+            @Nullable NodeId leader,
+            LogPosition last,
+            long commitIndex,
+            long releaseIndex,
+            List<NodeId> reachable,
+            boolean lostLeader,
+            boolean forfeits,
+            boolean healthy,
+            boolean full,
+            long round,
+            long echoRound,
+            long echoEpoch,
+            boolean replyRequested,
+            StateHash state,
+            boolean refusesWrites) {
+        this(
+                epoch,
+                leader,
+                last,
+                commitIndex,
+                releaseIndex,
+                reachable,
+                lostLeader,
+                forfeits,
+                healthy,
+                full,
+                round,
+                echoRound,
+                echoEpoch,
+                replyRequested,
+                state,
+                refusesWrites,
+                0);
+    }
+
     /** A heartbeat from a node that does not reject writes. */
     public Heartbeat(
             long epoch,
@@ -90,6 +130,18 @@ public record Heartbeat(
      * @return the copy
      */
     public Heartbeat refusingWrites() {
+        return with(true, queuesMemoryMax);
+    }
+
+    /**
+     * Returns a copy with the fields that the election core does not know.
+     *
+     * @param rejects see {@link #refusesWrites}
+     * @param memoryMax see {@link #queuesMemoryMax}
+     * @return the copy
+     * @since 1.5
+     */
+    public Heartbeat with(boolean rejects, long memoryMax) {
         return new Heartbeat(
                 epoch,
                 leader,
@@ -106,7 +158,8 @@ public record Heartbeat(
                 echoEpoch,
                 replyRequested,
                 state,
-                true);
+                rejects,
+                memoryMax);
     }
 
     /**

@@ -5,7 +5,8 @@ import io.ngrid.spi.message.Heartbeat;
 final class HeartbeatLayout implements Layout<Heartbeat> {
     @Override
     public void write(Heartbeat value, BodyWriter out) {
-        out.u8(2)
+        boolean reportsMemory = value.queuesMemoryMax() > 0;
+        out.u8(reportsMemory ? 3 : 2)
                 .varint(value.epoch())
                 .nodeOrNone(value.leader())
                 .position(value.last())
@@ -22,6 +23,9 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 .bool(value.replyRequested())
                 .stateHash(value.state())
                 .bool(value.refusesWrites());
+        if (reportsMemory) {
+            out.varint(value.queuesMemoryMax());
+        }
     }
 
     @Override
@@ -43,6 +47,7 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 in.epoch(),
                 in.bool(),
                 in.stateHash(),
-                version >= 2 && in.bool());
+                version >= 2 && in.bool(),
+                version >= 3 ? in.number() : 0);
     }
 }

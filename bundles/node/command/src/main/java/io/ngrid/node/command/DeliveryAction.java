@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.node.command.Footprint.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +57,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            boolean alreadyHeld = state.isDeadLetterQueue(queue);
-            return alreadyHeld ? Footprint.NONE : Footprint.NONE.holding(max);
+            return state.isDeadLetterQueue(queue) ? Footprint.NONE : Footprint.NONE.adding(queue, Kind.LEASE, max);
         }
 
         @Override
@@ -87,7 +87,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.NONE.holding(-1);
+            return Footprint.ofAck(delivery);
         }
 
         @Override
@@ -204,7 +204,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.POLLED_DEAD_LETTERS;
+            return Footprint.DISK.adding(queue, Kind.POLLED_DEAD_LETTER, bodies.size());
         }
 
         @Override
@@ -240,7 +240,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.NONE;
+            return Footprint.NONE.adding(queue, Kind.REDRIVE, max);
         }
 
         @Override
@@ -277,7 +277,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.NONE;
+            return Footprint.NONE.adding(queue, Kind.REDRIVE, max);
         }
 
         @Override

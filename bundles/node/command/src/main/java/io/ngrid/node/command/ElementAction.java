@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
+import java.util.List;
 
 /**
  * An operator's actions on single elements [Q23], and pausing [Q24]. A queue's name also addresses its dead letters, which keep their sequences.
@@ -114,7 +115,7 @@ public sealed interface ElementAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK;
+            return Footprint.ofBodies(target, List.of(body));
         }
 
         @Override

@@ -1,38 +1,71 @@
 package io.ngrid.node.command;
 
 import io.vavr.collection.HashMap;
+import io.vavr.collection.List;
 import io.vavr.collection.Map;
-import java.util.List;
 
 /**
  * The bounded resources that an action uses.
  *
  * @param disk whether it stores new data, and is therefore rejected while the disk is full [D3]
  * @param entries growth in bytes of each map entry that it writes
- * @param held change in the number of in-flight, delayed and dead-lettered elements [Q16]
- * @param heldReserve whether it adds held elements that may use the reserve above that limit
+ * @param uses what it adds to queues [Q33], in no particular order
+ * @param acks the deliveries that it acknowledges, in no particular order
  */
-public record Footprint(boolean disk, Map<Entry, Long> entries, long held, boolean heldReserve) {
-    static final Footprint NONE = new Footprint(false, HashMap.empty(), 0, false);
-    static final Footprint DISK = new Footprint(true, HashMap.empty(), 0, false);
-
-    /** These elements have already left their queue, so a rejection would lose them. */
-    static final Footprint POLLED_DEAD_LETTERS = new Footprint(true, HashMap.empty(), 0, true);
+public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, List<DeliveryRef> acks) {
+    static final Footprint NONE = new Footprint(false, HashMap.empty(), List.empty(), List.empty());
+    static final Footprint DISK = new Footprint(true, HashMap.empty(), List.empty(), List.empty());
 
     record Entry(String map, ByteKey key) {}
 
-    static Footprint ofEntries(StateView state, String map, List<byte[]> keys, List<byte[]> values) {
+    /** The kinds of items that an action adds to a queue. */
+    public enum Kind {
+        /** A new element. The next four kinds count in addition to it. */
+        ELEMENT,
+        /** The element has a delay. */
+        DELAY,
+        /** The element may have an ordering key. */
+        ORDERING_KEY,
+        /** The element is restored with its attempts or its time to live. */
+        HISTORY,
+        /** The element is restored as a dead letter. */
+        DEAD_LETTER,
+        DEDUP_KEY,
+        /** A ready element is leased, unless it is a dead letter. */
+        LEASE,
+        /** A polled element becomes a dead letter. It has already left its queue, so a rejection would lose it [Q15]. */
+        POLLED_DEAD_LETTER,
+        /** A dead letter returns to its queue. */
+        REDRIVE
+    }
 
+    /** An upper bound on the number of items of one kind that an action adds to a queue. */
+    public record Use(String queue, Kind kind, long count) {}
+
+    static Footprint ofEntries(
+            StateView state, String map, java.util.List<byte[]> keys, java.util.List<byte[]> values) {
         Map<Entry, Long> entries = HashMap.empty();
         for (int i = 0; i < Math.min(keys.size(), values.size()); i++) {
             entries = entries.put(
                     new Entry(map, new ByteKey(keys.get(i))), state.growth(map, keys.get(i), values.get(i)));
         }
-        return new Footprint(true, entries, 0, false);
+        return new Footprint(true, entries, List.empty(), List.empty());
     }
 
-    Footprint holding(long elements) {
-        return new Footprint(disk, entries, held + elements, heldReserve);
+    static Footprint ofAck(DeliveryRef delivery) {
+        return new Footprint(false, HashMap.empty(), List.empty(), List.of(delivery));
+    }
+
+    /** Appends elements whose bodies may contain ordering keys. */
+    static Footprint ofBodies(String queue, java.util.List<byte[]> bodies) {
+        long ordered = bodies.stream()
+                .filter(body -> Envelope.of(body).orderingKey() != null)
+                .count();
+        return DISK.adding(queue, Kind.ELEMENT, bodies.size()).adding(queue, Kind.ORDERING_KEY, ordered);
+    }
+
+    Footprint adding(String queue, Kind kind, long count) {
+        return count <= 0 ? this : new Footprint(disk, entries, uses.prepend(new Use(queue, kind, count)), acks);
     }
 
     /** Adds a later part of the same action. Only the last write of a key counts. */
@@ -40,12 +73,17 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, long held, boole
         return new Footprint(
                 disk || later.disk,
                 entries.merge(later.entries, (first, last) -> last),
-                held + later.held,
-                heldReserve || later.heldReserve);
+                uses.prependAll(later.uses),
+                acks.prependAll(later.acks));
     }
 
     /** The change of the estimated memory of all maps. */
     public long mapBytes() {
         return entries.values().foldLeft(0L, Long::sum);
+    }
+
+    /** The number of items of one kind in all queues. */
+    public long count(Kind kind) {
+        return uses.foldLeft(0L, (sum, use) -> use.kind == kind ? sum + use.count : sum);
     }
 }

@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.node.command.Footprint.Kind;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -22,7 +23,7 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK;
+            return Footprint.DISK.adding(queue, Kind.ELEMENT, bodies.size());
         }
 
         @Override
@@ -55,7 +56,7 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK.holding(bodies.size());
+            return Footprint.DISK.adding(queue, Kind.ELEMENT, bodies.size()).adding(queue, Kind.DELAY, bodies.size());
         }
 
         @Override
@@ -128,7 +129,7 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK;
+            return Footprint.ofBodies(to, bodies);
         }
 
         @Override
@@ -201,8 +202,14 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            boolean holds = delayNanos > 0 && (dedupKey == null || !state.remembers(queue, dedupKey));
-            return Footprint.DISK.holding(holds ? 1 : 0);
+            if (dedupKey != null && state.remembers(queue, dedupKey)) {
+                return Footprint.DISK;
+            }
+            return Footprint.DISK
+                    .adding(queue, Kind.ELEMENT, 1)
+                    .adding(queue, Kind.ORDERING_KEY, 1) // cheaper than parsing the envelope
+                    .adding(queue, Kind.DELAY, delayNanos > 0 ? 1 : 0)
+                    .adding(queue, Kind.DEDUP_KEY, dedupKey == null ? 0 : 1);
         }
 
         @Override

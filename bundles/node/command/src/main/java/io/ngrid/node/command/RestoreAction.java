@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.node.command.Footprint.Kind;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -37,8 +38,16 @@ public sealed interface RestoreAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK.holding(
-                    elements.stream().filter(SavedElement::isHeld).count());
+            long letters = elements.stream()
+                    .filter(element -> element.deadLetter() != null)
+                    .count();
+            long held = elements.stream().filter(SavedElement::isHeld).count();
+            long plain = elements.stream().filter(SavedElement::isPlain).count();
+            return Footprint.ofBodies(
+                            queue, elements.stream().map(SavedElement::body).toList())
+                    .adding(queue, Kind.DEAD_LETTER, letters)
+                    .adding(queue, Kind.DELAY, held - letters)
+                    .adding(queue, Kind.HISTORY, elements.size() - held - plain);
         }
 
         @Override
@@ -147,7 +156,7 @@ public sealed interface RestoreAction extends Action {
 
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.DISK;
+            return Footprint.DISK.adding(queue, Kind.DEDUP_KEY, keys.size());
         }
 
         @Override

@@ -4,6 +4,34 @@ import java.util.UUID;
 
 /** The facts about the replicated state that an action needs to compute its {@link Footprint}. */
 public interface StateView {
+    /** A state without queues, maps and producers. No action is a duplicate in it, so footprints in queues are at their largest. */
+    StateView BLANK = new StateView() {
+        @Override
+        public boolean isDeadLetterQueue(String queue) {
+            return false;
+        }
+
+        @Override
+        public boolean isDuplicate(String producer, long sequence) {
+            return false;
+        }
+
+        @Override
+        public boolean conditionHolds(MapAction.Put put) {
+            return false;
+        }
+
+        @Override
+        public long growth(String map, byte[] key, byte[] value) {
+            return 0;
+        }
+
+        @Override
+        public boolean remembers(String queue, UUID dedupKey) {
+            return false;
+        }
+    };
+
     boolean isDeadLetterQueue(String queue);
 
     /** Whether the producer has already used this sequence or a higher one [Q18]. */

@@ -12,6 +12,7 @@ import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.checkpoint.StateSummary;
 import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
@@ -295,7 +296,8 @@ public final class Backups {
 
     private void dryRun(boolean append, ProgressReporter progress, Consumer<ContentSink> source) {
         GridState state = currentState();
-        RestoreTarget copy = RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax()));
+        RestoreTarget copy =
+                RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax(), QueueBudget.UNLIMITED));
         source.accept(new ClusterLoader(
                 state, copy, append, new ProgressReporter(line -> progress.report("checking " + line))));
     }

@@ -35,7 +35,7 @@ interface RestoreTarget {
                     && !copy.state().hasRoom(offer.queue(), offer.bodies().size(), offer.bytes())) {
                 return new Result.Flag(false); // drop-oldest would accept it
             }
-            String rejection = limits.rejection(copy.state(), action);
+            String rejection = limits.rejection(copy.state(), action, MemoryLimits.growth(action));
             return rejection == null ? copy.execute(action) : new Result.Failed(Result.Reason.STORAGE_FULL, rejection);
         };
     }

@@ -3,6 +3,7 @@ package io.ngrid.node.loop;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Handback;
 import io.ngrid.api.NGridConfig;
+import io.ngrid.node.loop.group.MemoryBudget;
 import io.ngrid.node.loop.group.Timekeeper;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.state.GridState;
@@ -237,5 +238,9 @@ public record GroupBootstrap(
         Duration byDefault = formation.level() < FeatureLevel.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
         Duration configured = NodeOptions.DOWNTIME_MAX.in(config);
         return new Timekeeper.Options(wallClock, configured == null ? byDefault : configured);
+    }
+
+    public static MemoryBudget.Options memoryOptions(NGridConfig config) {
+        return new MemoryBudget.Options(Runtime.getRuntime().maxMemory(), NodeOptions.QUEUES_MEMORY_MAX.in(config));
     }
 }

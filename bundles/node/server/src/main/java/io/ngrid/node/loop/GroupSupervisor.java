@@ -178,6 +178,7 @@ final class GroupSupervisor implements GroupHost {
                     node.link(),
                     dependencies.random()::nextLong,
                     bootstrap.timeOptions(config, dependencies.wallClock()),
+                    GroupBootstrap.memoryOptions(config),
                     now);
         } catch (UnfinishedException e) {
             store.close();

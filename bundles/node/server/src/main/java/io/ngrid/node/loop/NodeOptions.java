@@ -16,8 +16,11 @@ public final class NodeOptions {
     static final Option<Duration> DOWNTIME_MAX = new Option<>(
             "downtime.max", new Value<>("0 to 3650d, as " + Value.DURATION.allowed(), NodeOptions::downtime));
 
+    /** This node's limit on the element state of queues [Q33]. */
+    static final Option<Long> QUEUES_MEMORY_MAX = new Option<>("queues.memory.max", Value.size(65_536, 1L << 40));
+
     /** All options. */
-    public static final List<Option<?>> ALL = List.of(DOWNTIME_MAX);
+    public static final List<Option<?>> ALL = List.of(DOWNTIME_MAX, QUEUES_MEMORY_MAX);
 
     private NodeOptions() {}
 

@@ -88,6 +88,14 @@ import org.osgi.service.metatype.annotations.Option;
     String maps_memory_max() default "134217728";
 
     @AttributeDefinition(
+            name = "queues.memory.max",
+            required = false,
+            description =
+                    "Memory limit for dead letters, delayed, blocked and in-flight elements and deduplication keys:"
+                            + " 65536 to 1099511627776. Empty: derived from the heap. The lowest limit of the connected nodes applies.")
+    String queues_memory_max() default "";
+
+    @AttributeDefinition(
             description = "Whether leadership is transferred to a returning node with a higher ID.",
             options = {@Option("auto"), @Option("off")})
     String handback() default "auto";

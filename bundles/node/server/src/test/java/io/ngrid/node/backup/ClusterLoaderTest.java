@@ -20,6 +20,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
@@ -381,7 +382,10 @@ class ClusterLoaderTest {
     private String dryRun(int level, String lines) throws IOException {
         GridState state = emptyAt(level);
         ClusterLoader load = new ClusterLoader(
-                state, RestoreTarget.dryRun(state, new MemoryLimits(1_000)), false, new ProgressReporter(line -> {}));
+                state,
+                RestoreTarget.dryRun(state, new MemoryLimits(1_000, QueueBudget.UNLIMITED)),
+                false,
+                new ProgressReporter(line -> {}));
         JsonLinesReader.readInto(file(lines), load);
         return load.counts();
     }

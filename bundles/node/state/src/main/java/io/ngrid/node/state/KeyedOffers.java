@@ -6,12 +6,16 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Executes offers with deduplication keys [Q26] and ordering keys [Q27]. */
-record KeyedOffers(Execution execution, QueueExecution queues, long now) {
-    /** The limit on deduplication keys, and separately on elements with an ordering key, in all queues together. */
+record KeyedOffers(Execution execution, QueueExecution queues, int level, long now) {
+    /**
+     * The limit on deduplication keys, and separately on elements with an ordering key, in all queues together. From
+     * {@link FeatureLevel#MEMORY_BUDGET}, the leader checks the budget instead [Q33].
+     */
     static final int MAX_KEYS = 2_000_000;
 
     /** Part of the state hash. */
@@ -97,8 +101,12 @@ record KeyedOffers(Execution execution, QueueExecution queues, long now) {
         return count;
     }
 
+    private boolean fits(long count, long more) {
+        return more == 0 || count + more <= MAX_KEYS || level >= FeatureLevel.MEMORY_BUDGET;
+    }
+
     private @Nullable Result checkDedup(long more) {
-        return more == 0 || execution.expiry().dedupKeys() + more <= MAX_KEYS
+        return fits(execution.expiry().dedupKeys(), more)
                 ? null
                 : Execution.rejected(
                         Result.Reason.TOO_MANY,
@@ -109,7 +117,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, long now) {
 
     @Nullable
     Result checkOrdered(long more) {
-        return more == 0 || execution.expiry().ordered() + more <= MAX_KEYS
+        return fits(execution.expiry().ordered(), more)
                 ? null
                 : Execution.rejected(
                         Result.Reason.TOO_MANY,

@@ -2,40 +2,87 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Footprint;
+import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.StateView;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the state that every node keeps on its heap: maps, and in-flight, delayed and dead-lettered elements [Q16].
- * The leader checks the applied state before it proposes, so operations that are already in flight can exceed a limit.
+ * Bounds the state that every node keeps on its heap: maps [Q16], and the element state of queues [Q33]. The leader checks the applied state
+ * before it proposes. Not thread-safe.
  */
 public final class MemoryLimits {
+    /** Below {@link FeatureLevel#MEMORY_BUDGET}, a node may report no limit and need far more memory per element than this one. */
     private static final long MAX_HELD = 2_000_000;
+
     private static final long HELD_RESERVE = 100_000;
 
-    private final long maxMapBytes;
+    /** A queue with fewer held elements may use the reserve for receives. */
+    private static final long FEW_HELD = 10_000;
 
-    /** Creates the limits for a value of {@code maps.memory.max}. */
-    public MemoryLimits(long maxMapBytes) {
+    private final long maxMapBytes;
+    private QueueBudget budget;
+
+    /** Creates the limits for a value of {@code maps.memory.max} and a budget for queues. */
+    public MemoryLimits(long maxMapBytes, QueueBudget budget) {
         this.maxMapBytes = maxMapBytes;
+        this.budget = budget;
     }
 
-    /** Returns the reason for rejecting an action, or null if it uses no more of an exhausted resource. */
-    public @Nullable String rejection(GridState state, Action action) {
+    public QueueBudget budget() {
+        return budget;
+    }
+
+    public void setBudget(QueueBudget changed) {
+        budget = changed;
+    }
+
+    /** An upper bound on the memory that an action adds to queues, in whichever state it is executed. */
+    public static long growth(Action action) {
+        return action instanceof MapAction ? 0 : QueueBudget.growth(action.footprint(StateView.BLANK));
+    }
+
+    /**
+     * Returns the reason for rejecting an action, or null if it uses no more of an exhausted resource.
+     *
+     * @param growth the result of {@link #growth}
+     */
+    public @Nullable String rejection(GridState state, Action action, long growth) {
         long mapBytes = state.mapsMemory();
-        long held = state.expiry().held();
-        if (mapBytes < maxMapBytes && held < MAX_HELD) {
+        boolean mapsFull = mapBytes >= maxMapBytes;
+        boolean tooManyHeld = state.expiry().held() >= MAX_HELD && state.level() < FeatureLevel.MEMORY_BUDGET;
+        boolean ample = growth == 0 || budget.isAmple(state, growth);
+        if (!mapsFull && !tooManyHeld && ample) {
             return null;
         }
         Footprint footprint = action.footprint(state);
-        if (mapBytes >= maxMapBytes && footprint.mapBytes() > 0) {
+        if (mapsFull && footprint.mapBytes() > 0) {
             return "maps are full: they take " + mapBytes + " bytes on every node, maps.memory.max = " + maxMapBytes
                     + ". Remove entries, or raise the limit on every node";
         }
-        if ((held >= MAX_HELD && footprint.held() > 0)
-                || (held >= MAX_HELD + HELD_RESERVE && footprint.heldReserve())) {
-            return held + " elements are in flight, delayed or dead letters, and the limit is " + MAX_HELD
+        if (tooManyHeld && addsHeld(state, footprint)) {
+            return state.expiry().held() + " elements are in flight, delayed or dead letters, and the limit is "
+                    + MAX_HELD
+                    + " below feature level " + FeatureLevel.MEMORY_BUDGET
                     + ". Acknowledge elements, or redrive or purge dead letters";
         }
-        return null;
+        return ample ? null : budget.rejection(state, footprint);
+    }
+
+    private static boolean addsHeld(GridState state, Footprint footprint) {
+        boolean reserveUsed = state.expiry().held() >= MAX_HELD + HELD_RESERVE;
+        return footprint.count(Kind.DELAY) + footprint.count(Kind.DEAD_LETTER)
+                        > footprint.acks().size()
+                || (reserveUsed && footprint.count(Kind.POLLED_DEAD_LETTER) > 0)
+                || footprint
+                        .uses()
+                        .exists(use -> use.kind() == Kind.LEASE && (reserveUsed || !holdsFew(state, use.queue())));
+    }
+
+    private static boolean holdsFew(GridState state, String name) {
+        QueueState queue = state.queue(name);
+        return queue == null || queue.held().timed() + state.counts(queue).dead() < FEW_HELD;
     }
 }

@@ -57,7 +57,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     KeyedOffers keyed() {
-        return new KeyedOffers(execution, this, now);
+        return new KeyedOffers(execution, this, level, now);
     }
 
     @Override

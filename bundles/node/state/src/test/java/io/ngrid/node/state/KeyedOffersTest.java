@@ -15,6 +15,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
@@ -96,11 +97,20 @@ class KeyedOffersTest {
     }
 
     @Test
+    void numberOfKeysIsNotLimitedOnceTheLeaderChecksTheBudget() {
+        grid.upgradeTo(FeatureLevel.MEMORY_BUDGET);
+        grid.setKeyCounters(LIMIT, LIMIT);
+        assertThat(grid.run(deduplicated(1))).isEqualTo(new Result.Offered(Verdict.DONE, 1));
+        assertThat(grid.run(ordered("a"))).isEqualTo(new Result.Offered(Verdict.DONE, 2));
+        assertThat(grid.run(restoreKey(2))).isEqualTo(new Result.Done());
+    }
+
+    @Test
     void delayedDuplicateDoesNotCountAsAHeldElement() {
         Action delayed = new QueueAction.OfferWith("q", body(null), new UUID(1, 1), SECOND);
-        assertThat(delayed.footprint(grid.state).held()).isEqualTo(1);
+        assertThat(delayed.footprint(grid.state).count(Footprint.Kind.DELAY)).isEqualTo(1);
         grid.run(delayed);
-        assertThat(delayed.footprint(grid.state).held()).isZero();
+        assertThat(delayed.footprint(grid.state).count(Footprint.Kind.DELAY)).isZero();
     }
 
     @Test

@@ -22,6 +22,7 @@ public final class DiskSpaceMonitor {
     private final Group store;
     private volatile @Nullable String full;
     private volatile @Nullable String shortage;
+    private volatile DiskRoom room = DiskRoom.UNKNOWN;
     private String reserveFailure = "";
     private boolean started;
     private long nextNanos;
@@ -42,6 +43,11 @@ public final class DiskSpaceMonitor {
         return Optional.ofNullable(shortage);
     }
 
+    /** The latest measurement. Any thread. */
+    public DiskRoom room() {
+        return room;
+    }
+
     /** Returns the time of the next tick. */
     public long tick(long now) {
         if (started && now - nextNanos < 0) {
@@ -52,6 +58,11 @@ public final class DiskSpaceMonitor {
         try {
             Space space = store.space();
             reportShortage(null);
+            room = new DiskRoom(
+                    space.freeBytes() - space.lowBytes(),
+                    space.lowBytes(),
+                    stepBytes(space),
+                    store.bodies().diskBytesByQueue());
             evaluate(space);
             long reserveThreshold =
                     space.isCritical() ? space.enoughBytes() + space.reserveShortfall() : 4 * space.lowBytes();
@@ -63,12 +74,21 @@ public final class DiskSpaceMonitor {
             if (cause == null) {
                 LOG.debug("cannot determine the free disk space", e);
             } else if (cause.isDiskFull()) {
+                room = new DiskRoom(0, room.lowBytes(), 0, room.queues());
                 reportFull("storage full: " + e.getMessage());
             } else {
                 reportShortage(String.valueOf(e.getMessage()));
             }
         }
         return nextNanos;
+    }
+
+    /**
+     * What a step frees is reclaimed only by the next checkpoint, while its additions reach the log immediately. Steps may therefore use a
+     * quarter of the free space per measurement, and in any case about as much as plain acknowledgements would [Q34].
+     */
+    private static long stepBytes(Space space) {
+        return space.isCritical() ? 0 : Math.max(space.freeBytes() / 4, space.lowBytes() / 1_024);
     }
 
     /** Extends the reserve by one step, and returns whether more steps are needed. */

@@ -199,7 +199,13 @@ final class ElectionDriver {
         if (message instanceof Heartbeat heartbeat) {
             lastHeartbeat = heartbeat;
             boolean rejectsWrites = state.role != null && !state.role.requests.areWritesAllowed();
-            context.host().send(to, rejectsWrites ? heartbeat.refusingWrites() : heartbeat);
+            boolean reportsMemory = replication.configuration().level() >= FeatureLevel.MEMORY_BUDGET;
+            context.host()
+                    .send(
+                            to,
+                            heartbeat.with(
+                                    rejectsWrites,
+                                    reportsMemory ? context.memory().limit() : 0));
             return;
         }
         if (message instanceof ElectionResponse) {

@@ -26,4 +26,5 @@ record GroupContext(
         ApplyScheduler applier,
         FsyncMonitor fsyncs,
         ElementReader reader,
+        MemoryBudget memory,
         LeaderRequests.Out clients) {}

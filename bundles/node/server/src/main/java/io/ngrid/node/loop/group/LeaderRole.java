@@ -57,7 +57,7 @@ final class LeaderRole implements LeaderRequests.Log {
                 timeoutNanos,
                 new LeaderSessions(context.self(), config.sessionTimeout().toNanos(), now),
                 RequestLimiter.withDefaults(),
-                new MemoryLimits(config.mapsMemoryMax()),
+                new MemoryLimits(config.mapsMemoryMax(), context.memory().budget()),
                 context.applier().state(),
                 this,
                 context.clients(),

@@ -5,6 +5,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.node.loop.apply.Checkpointer;
+import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.loop.apply.DiskSpaceMonitor;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
@@ -26,6 +27,7 @@ import io.ngrid.spi.StateHash;
 import io.ngrid.spi.election.Election;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.election.ElectionView;
+import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.replication.Replication;
@@ -59,6 +61,7 @@ public final class ReplicatedGroup {
     private final SnapshotReceiver snapshots;
     private final FsyncMonitor fsyncs;
     private final StorageMonitor storage;
+    private final MemoryBudget memory;
     private final VoteWriter votes;
     private final StateAgreement agreement;
     private final RollbackDetector rollbacks;
@@ -85,6 +88,7 @@ public final class ReplicatedGroup {
             LeaderRequests.Out clients,
             LongSupplier random,
             Timekeeper.Options timeOptions,
+            MemoryBudget.Options memoryOptions,
             long now) {
         long timeoutNanos = config.electionTimeout().toNanos();
         Configuration configuration = replicationCore.view().configuration();
@@ -108,6 +112,7 @@ public final class ReplicatedGroup {
         snapshots = new SnapshotReceiver(store.checkpoints(), lanes, new SnapshotHost());
         fsyncs = new FsyncMonitor(self.node(), timeoutNanos);
         storage = new StorageMonitor(space, fsyncs, reader, checkpointer);
+        memory = new MemoryBudget(self.node(), memoryOptions, initial, now);
         votes = new VoteWriter(store.votes(), lanes, timeoutNanos, this::votePersisted);
         agreement = new StateAgreement(
                 self, configuration, new StateHash(initial.appliedIndex(), initial.hash()), timeoutNanos, now);
@@ -115,7 +120,8 @@ public final class ReplicatedGroup {
         try {
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(
-                    self, config, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, clients);
+                    self, config, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, memory,
+                    clients);
             time = new Timekeeper(context, state, replicationCore, timeOptions);
             host.configured(configuration);
         } catch (RuntimeException e) {
@@ -155,12 +161,16 @@ public final class ReplicatedGroup {
         election.handle(new ElectionEvent.Disconnected(peer));
         replication.handle(new ReplicationEvent.Disconnected(peer));
         agreement.disconnected(peer);
+        memory.disconnected(peer);
         if (state.role != null) {
             state.role.disconnected(peer, state.now);
         }
     }
 
     public void received(Member from, Message message, long now) {
+        if (message instanceof Heartbeat heartbeat) {
+            memory.reported(from, heartbeat.queuesMemoryMax());
+        }
         router.received(from, message, now);
     }
 
@@ -241,7 +251,10 @@ public final class ReplicatedGroup {
         compareStates();
         reader.tick(state.now);
         Optional<String> full = storage.full();
+        DiskRoom room = storage.room();
+        memory.tick(state(), state.now);
         if (state.role != null) {
+            state.role.requests.limits(memory.budget(), room);
             state.role.requests.storageFull(full.orElse(null));
             state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : null);
         }
@@ -253,7 +266,8 @@ public final class ReplicatedGroup {
             }
             time.tick(state.now);
         }
-        checkpointer.tick(state(), releaseIndex(), full.isPresent(), state.now);
+        checkpointer.tick(
+                state(), releaseIndex(), full.isPresent() || room.exceedsShare(room.largestBytes(), 0), state.now);
         long next = Math.min(election.core.nextTickNanos(), replication.nextTickNanos());
         return state.role == null ? next : Math.min(next, state.role.nextNanos());
     }
@@ -465,6 +479,14 @@ public final class ReplicatedGroup {
 
     public StateAgreement agreement() {
         return agreement;
+    }
+
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    public DiskRoom diskRoom() {
+        return storage.room();
     }
 
     public DiskHealth disk() {

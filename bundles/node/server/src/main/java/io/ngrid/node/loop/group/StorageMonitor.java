@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.node.loop.apply.Checkpointer;
+import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.loop.apply.DiskSpaceMonitor;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.spi.view.DiskHealth;
@@ -23,6 +24,10 @@ final class StorageMonitor {
     /** The reason why the disk counts as full, if it does. */
     Optional<String> full() {
         return space.full();
+    }
+
+    DiskRoom room() {
+        return space.room();
     }
 
     /** Whether a shortage or a slow disk makes this node a poor choice as leader. */

@@ -34,6 +34,7 @@ public final class ElementReader {
     private final Lane loop;
 
     private final ReadAhead readAhead;
+    private final DeliveredSizes sizes = new DeliveredSizes();
 
     /** Reads that failed in a shortage [D3]. {@link ResponseSender} bounds their number. Event loop only. */
     private final List<Runnable> deferred = new ArrayList<>();
@@ -65,6 +66,10 @@ public final class ElementReader {
             Consumer<List<byte[]>> done,
             Consumer<StorageException> failed) {
         new Read(queue, sequences, maxBytes, done, failed).start(true);
+    }
+
+    DeliveredSizes sizes() {
+        return sizes;
     }
 
     /** The shortage that makes reads wait, if any. Event loop only. */
@@ -132,7 +137,7 @@ public final class ElementReader {
                 return;
             }
             if (isComplete()) {
-                done.accept(found);
+                finish();
             } else if (mayAwaitPage && readAhead.isLoading(queue)) {
                 reader.execute(() -> loop.execute(() -> start(false))); // runs after the page has been added
             } else {
@@ -157,9 +162,16 @@ public final class ElementReader {
             if (attempt(this::readFromDisk)) {
                 loop.execute(() -> {
                     readAhead.missed(queue, sequences.get(found.size() - 1) + 1, bytes);
-                    done.accept(found);
+                    finish();
                 });
             }
+        }
+
+        private void finish() {
+            for (int i = 0; i < found.size(); i++) {
+                sizes.record(queue, sequences.get(i), found.get(i).length);
+            }
+            done.accept(found);
         }
 
         private void readFromDisk() {

@@ -5,6 +5,7 @@ import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
@@ -12,6 +13,7 @@ import io.ngrid.node.rpc.Response.RejectReason;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,10 +129,10 @@ public final class LeaderRequests {
                 return state.hasElements(result);
             }
         });
-        admission = new WriteAdmission(memory);
+        admission = new WriteAdmission(memory, new DiskAdmission(bodies.sizes()));
         wakes = new WakeScheduler(wakeLifetimeNanos, out::respond);
-        gate = new ProposalGate(log::room, LAG_WAIT_FACTOR * wakeLifetimeNanos);
-        proposals = new ProposalTracker(log, responses, limiter, wakes);
+        gate = new ProposalGate(log::room, () -> admission.isWindowFull(state), LAG_WAIT_FACTOR * wakeLifetimeNanos);
+        proposals = new ProposalTracker(log, responses, limiter, admission, wakes);
         reads = new LinearizableReads(log, responses, limiter, this::completePoll);
         writes = new WriteSequencer(out, limiter, admission, gate, proposals, reads, wakes);
     }
@@ -299,6 +301,11 @@ public final class LeaderRequests {
         admission.setStorageFull(reason);
     }
 
+    /** Sets the memory [Q33] and the disk space [Q34] that the queues share. */
+    public void limits(QueueBudget budget, DiskRoom room) {
+        admission.setLimits(budget, room);
+    }
+
     /** Rejects all writes during a resource shortage, until called with null. Proxies retry them [D3]. */
     public void stalled(@Nullable String reason) {
         admission.setStalled(reason);
@@ -343,7 +350,9 @@ public final class LeaderRequests {
         }
         for (ProposalGate.Queued queued : gate.removeExpired()) {
             limiter.release(queued.request());
-            String message = "writes are waiting for " + log.laggingVoters() + " to catch up with the leader";
+            String message = admission.isWindowFull(state)
+                    ? "memory is low, so writes are waiting until earlier ones are applied"
+                    : "writes are waiting for " + log.laggingVoters() + " to catch up with the leader";
             reject(queued.from(), queued.request(), new Rejection(RejectReason.OVERLOADED, message));
         }
         reads.expire(now);

@@ -25,6 +25,9 @@ public final class Proposal {
     /** Whether it still holds capacity in the {@link RequestLimiter}. */
     boolean holdsCapacity = true;
 
+    /** An upper bound on the memory that it adds to queues [Q33]. */
+    long growth;
+
     /** Index of its entry; 0 until it is appended. */
     long index;
 

@@ -6,11 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Holds accepted requests back from the log, in order, during a leadership transfer [E6] and while a connected voter
- * lags too far [R7]. Event loop only.
+ * Holds accepted requests back from the log, in order, during a leadership transfer [E6], while a connected voter
+ * lags too far [R7], and while the proposals that are not applied yet could exhaust the memory budget [Q33]. Event loop only.
  */
 final class ProposalGate {
     private static final long UNKNOWN = Long.MIN_VALUE;
@@ -18,8 +19,13 @@ final class ProposalGate {
     record Queued(Member from, Request request, long sinceNanos) {}
 
     private final LongSupplier logCapacity;
+    private final BooleanSupplier awaitsApply;
     private final long maxWaitNanos;
     private final Deque<Queued> queue = new ArrayDeque<>();
+
+    /** The rest of a batch that was being released when the gate closed. It must keep its place before later requests. */
+    private final Deque<Queued> interrupted = new ArrayDeque<>();
+
     private boolean holding;
     private boolean releasing;
     private long capacity = UNKNOWN;
@@ -29,10 +35,12 @@ final class ProposalGate {
      * Creates an open gate.
      *
      * @param logCapacity supplies how many bytes may be appended
+     * @param awaitsApply supplies whether earlier proposals must be applied first
      * @param maxWaitNanos how long a request may wait for capacity
      */
-    ProposalGate(LongSupplier logCapacity, long maxWaitNanos) {
+    ProposalGate(LongSupplier logCapacity, BooleanSupplier awaitsApply, long maxWaitNanos) {
         this.logCapacity = logCapacity;
+        this.awaitsApply = awaitsApply;
         this.maxWaitNanos = maxWaitNanos;
     }
 
@@ -64,7 +72,7 @@ final class ProposalGate {
         if (admitted) {
             capacity -= Math.min(capacity, request.bytes());
         } else {
-            queue.add(new Queued(from, request, nowNanos));
+            (releasing && awaitsApply.getAsBoolean() ? interrupted : queue).add(new Queued(from, request, nowNanos));
         }
         return admitted;
     }
@@ -73,7 +81,7 @@ final class ProposalGate {
         if (capacity == UNKNOWN) {
             capacity = logCapacity.getAsLong();
         }
-        return !holding && capacity > 0;
+        return !holding && capacity > 0 && !awaitsApply.getAsBoolean();
     }
 
     /** Resubmits the queued requests in order, while the gate is open. */
@@ -82,6 +90,9 @@ final class ProposalGate {
         while (!queue.isEmpty() && isOpen()) {
             Queued next = queue.remove();
             handler.accept(next.from, next.request);
+            while (!interrupted.isEmpty()) {
+                queue.addFirst(interrupted.removeLast());
+            }
         }
         releasing = false;
     }

@@ -22,6 +22,7 @@ final class ProposalTracker {
     private final LeaderRequests.Log log;
     private final ResponseSender responses;
     private final RequestLimiter limiter;
+    private final WriteAdmission admission;
     private final WakeScheduler wakes;
     private final BusiestNodeTracker busiestNode = new BusiestNodeTracker();
     private final List<Proposal> batch = new ArrayList<>();
@@ -33,10 +34,16 @@ final class ProposalTracker {
      */
     private final Deque<Proposal> deferred = new ArrayDeque<>();
 
-    ProposalTracker(LeaderRequests.Log log, ResponseSender responses, RequestLimiter limiter, WakeScheduler wakes) {
+    ProposalTracker(
+            LeaderRequests.Log log,
+            ResponseSender responses,
+            RequestLimiter limiter,
+            WriteAdmission admission,
+            WakeScheduler wakes) {
         this.log = log;
         this.responses = responses;
         this.limiter = limiter;
+        this.admission = admission;
         this.wakes = wakes;
     }
 
@@ -78,6 +85,7 @@ final class ProposalTracker {
             if (outcomes.get(next).index() == proposal.index) {
                 Outcome outcome = outcomes.get(next).outcome();
                 proposal.outcome = outcome;
+                admission.applied(proposal);
                 boolean noOp = outcome instanceof Outcome.Executed executed
                         && executed.result().isNoOp();
                 wakes.applied(proposal.wake, noOp, now);

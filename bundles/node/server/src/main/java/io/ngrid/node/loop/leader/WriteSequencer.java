@@ -7,6 +7,7 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.Member;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.UUID;
  * read instead, so that idle consumers write nothing to the log [L1]. Event loop only.
  */
 final class WriteSequencer {
+    private static final long REJECTED = -1;
+
     private final Map<UUID, SessionWrites> sessions = new HashMap<>();
     private final LeaderRequests.Out out;
     private final RequestLimiter limiter;
@@ -65,9 +68,8 @@ final class WriteSequencer {
         Command.Batch command = batch.command();
         SessionWrites session = session(command.session(), command.floor());
         boolean inOrder = !session.reading && command.first() > session.readUpTo;
-        if (!inOrder
-                || command.steps().stream().anyMatch(step -> admission.check(state, step.action(0), false) != null)
-                || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
+        long growth = inOrder ? admittedGrowth(command, state) : REJECTED;
+        if (growth == REJECTED || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
             batch.writes().forEach(write -> write(from, write, state));
         } else if (gate.admitOrQueue(from, batch)) {
             byte[] payload = session.readEmpty.isEmpty()
@@ -75,8 +77,24 @@ final class WriteSequencer {
                     : CommandCodec.encode(command.with(List.copyOf(session.readEmpty)));
             session.lastProposal = new Proposal(
                     from, command.session(), command.first(), batch.operations(), 0, batch.bytes(), payload);
+            long bytes = command.steps().stream().mapToLong(Command.Step::bytes).sum();
+            admission.proposed(session.lastProposal, bytes, growth);
             proposals.add(session.lastProposal);
         }
+    }
+
+    /** The memory that a batch may add, or {@link #REJECTED} if its writes must be checked one at a time. */
+    private long admittedGrowth(Command.Batch command, GridState state) {
+        long total = 0;
+        for (Command.Step step : command.steps()) {
+            Action action = step.action(0);
+            long growth = MemoryLimits.growth(action);
+            if (admission.check(state, action, growth, false) != null) {
+                return REJECTED;
+            }
+            total += growth * step.count();
+        }
+        return total > admission.window(state) ? REJECTED : total;
     }
 
     private SessionWrites session(UUID id, long floor) {
@@ -88,7 +106,7 @@ final class WriteSequencer {
     /** Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1]. */
     private void admit(Member from, Request.Write write, SessionWrites session, GridState state) {
         boolean settled = write.resent() && state.isSettled(write.session(), write.sequence());
-        Rejection rejection = admission.check(state, write.action(), settled);
+        Rejection rejection = admission.check(state, write.action(), MemoryLimits.growth(write.action()), settled);
         if (rejection != null) {
             limiter.release(write);
             reject(from, write, rejection);
@@ -121,6 +139,7 @@ final class WriteSequencer {
         wakes.proposed(write.wake(), write.action());
         session.lastProposal = new Proposal(
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
+        admission.proposed(session.lastProposal, write.action().bytes(), MemoryLimits.growth(write.action()));
         proposals.add(session.lastProposal);
     }
 

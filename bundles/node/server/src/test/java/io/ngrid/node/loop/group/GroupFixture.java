@@ -94,6 +94,7 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
                 this,
                 () -> 1,
                 start.timeOptions(config, () -> Instant.EPOCH.plusNanos(now)),
+                GroupBootstrap.memoryOptions(config),
                 now);
         group.connected(one, now);
         group.connected(three, now);

@@ -26,6 +26,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedKey;
+import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.loop.leader.ActionTable.Limit;
 import io.ngrid.node.loop.leader.ActionTable.Row;
 import io.ngrid.node.rpc.Request;
@@ -33,10 +34,17 @@ import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueBudget;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +122,14 @@ class ActionLimitsTest {
     }
 
     @Test
+    void queueWithManyHeldElementsCannotUseTheReserveForReceives() {
+        Cluster cluster = new Cluster().bound(20_000, 20_000);
+        cluster.run(new QueueAction.OfferDelayed("q", Collections.nCopies(10_000, new byte[1]), MINUTE));
+        assertThat(cluster.holding(2_000_000).rejects(new DeliveryAction.Receive("q", 1, MINUTE), Sent.FIRST))
+                .isTrue();
+    }
+
+    @Test
     void lastElementBelowEachHeldLimitIsAccepted() {
         assertThat(new Cluster()
                         .holding(1_999_999)
@@ -132,6 +148,7 @@ class ActionLimitsTest {
 
         Cluster() {
             script.raiseLevel();
+            script.bodies.size = 2;
             bound(100, 100);
             run(LeaderScript.offer("1"));
             run(LeaderScript.offer("2"));
@@ -154,16 +171,41 @@ class ActionLimitsTest {
 
         Cluster at(Limit limit) {
             return switch (limit) {
-                case DISK -> {
-                    script.requests.storageFull("the disk is full");
-                    yield this;
-                }
+                case DISK_SHARE -> disk(1, 1_000);
+                case DISK -> disk(-1, 1_000);
+                case DISK_RESERVE -> disk(-1, 0);
+                case OFFER_SHARE -> taking(92);
+                case RECEIVE_SHARE -> taking(97);
+                case MEMORY_RESERVE -> taking(200);
                 case MAP_MEMORY -> run(ActionTable.put('z', (int) LeaderScript.MAPS_MAX));
                 case HELD -> holding(2_000_000);
                 case HELD_RESERVE -> holding(2_100_000);
                 case CAPACITY -> bound(2, 100);
                 case CAPACITY_BYTES -> bound(100, 2);
             };
+        }
+
+        Cluster disk(long availableBytes, long stepBytes) {
+            script.requests.limits(
+                    QueueBudget.UNLIMITED, new DiskRoom(availableBytes, 800, stepBytes, Map.of(3L, 1_000L)));
+            script.requests.storageFull(availableBytes < 0 ? "the disk is full" : null);
+            return this;
+        }
+
+        /** Gives {@code q} deduplication keys and leases beyond its minimum share, and sets the budget relative to them. */
+        Cluster taking(int percent) {
+            bound(1_000, 1_000);
+            run(new QueueAction.Offer("q", Collections.nCopies(300, new byte[1])));
+            run(new DeliveryAction.Receive("q", 301, MINUTE));
+            run(new DeliveryAction.Nack(new DeliveryRef("q", 3, 3, 2), 0, false, ""));
+            run(new RestoreAction.AddKeys(
+                    "q",
+                    LongStream.range(0, 1_000)
+                            .mapToObj(key -> new SavedKey(new UUID(key, -1), 0))
+                            .toList()));
+            long bytes = script.state().queuesMemory().bytes() * 100 / percent;
+            script.requests.limits(new QueueBudget(bytes, "node-1"), DiskRoom.UNKNOWN);
+            return this;
         }
 
         Cluster bound(long elements, long bytes) {
@@ -196,7 +238,7 @@ class ActionLimitsTest {
                             real.appliedIndex(),
                             real.appliedEpoch(),
                             real.time(),
-                            real.configuration(),
+                            Objects.requireNonNull(real.configuration()).atLevel(FeatureLevel.MEMORY_BUDGET - 1),
                             real.formation(),
                             real.queues(),
                             real.maps(),

@@ -3,9 +3,14 @@ package io.ngrid.node.loop.leader;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.CAPACITY;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.CAPACITY_BYTES;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK_RESERVE;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK_SHARE;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.HELD;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.HELD_RESERVE;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.MAP_MEMORY;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.MEMORY_RESERVE;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.OFFER_SHARE;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.RECEIVE_SHARE;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
@@ -27,6 +32,7 @@ import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,12 +45,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActionTable {
     enum Limit {
-        DISK,
-        MAP_MEMORY,
-        HELD,
-        HELD_RESERVE,
-        CAPACITY,
-        CAPACITY_BYTES
+        /** The disk is full, and the log has used the reserve. */
+        DISK_RESERVE(null),
+        DISK(DISK_RESERVE),
+        /** Queue {@code q} has reached its share of the disk. */
+        DISK_SHARE(DISK),
+        /** Queue {@code q} takes twice the memory budget. */
+        MEMORY_RESERVE(null),
+        RECEIVE_SHARE(MEMORY_RESERVE),
+        OFFER_SHARE(RECEIVE_SHARE),
+        MAP_MEMORY(null),
+        /** The limits on held elements apply below feature level 10. */
+        HELD_RESERVE(null),
+        HELD(HELD_RESERVE),
+        CAPACITY(null),
+        CAPACITY_BYTES(null);
+
+        /** The next stage of the same shortage, which rejects everything that this one does. Rows name only the first stage. */
+        private final @Nullable Limit next;
+
+        Limit(@Nullable Limit next) {
+            this.next = next;
+        }
     }
 
     record Row(String name, int level, Action action, Set<Limit> rejectedAt) {
@@ -88,10 +110,17 @@ final class ActionTable {
             row("define-expiring-map", 4, new CatalogAction.DefineMap(EXPIRING, true)),
             row("delete-queue", 1, new CatalogAction.DeleteQueue("q", "q.dlq", true)),
             row("delete-map", 1, new CatalogAction.DeleteMap("m", true)),
-            row("offer", 0, OFFER, DISK, CAPACITY, CAPACITY_BYTES),
-            row("offer-delayed", 4, DELAYED, DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("offer", 0, OFFER, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row("offer-delayed", 4, DELAYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
             row("poll", 0, new QueueAction.Poll("q", 2)),
-            row("move", 1, new QueueAction.Move("other", 1, "q", BODY), DISK, CAPACITY, CAPACITY_BYTES),
+            row(
+                    "move",
+                    1,
+                    new QueueAction.Move("other", 1, "q", BODY),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
             row("clear", 0, new QueueAction.Clear("q")),
             row("put", 0, put('b', 1), DISK, MAP_MEMORY),
             row("put-smaller", 0, put('a', 1), DISK),
@@ -103,34 +132,61 @@ final class ActionTable {
             row("remove", 0, new MapAction.Remove("m", key('a'), null)),
             row("remove-if-version", 0, new MapAction.Remove("m", key('a'), 7L)),
             row("clear-map", 0, new MapAction.ClearMap("m")),
-            row("receive", 4, new DeliveryAction.Receive("q", 2, MINUTE), HELD, HELD_RESERVE),
+            row("receive", 4, new DeliveryAction.Receive("q", 2, MINUTE), RECEIVE_SHARE, HELD_RESERVE),
             row("receive-dead-letter", 4, new DeliveryAction.Receive("q.dlq", 2, MINUTE)),
             row("ack", 4, ACK),
             row("nack", 4, new DeliveryAction.Nack(IN_FLIGHT, MINUTE, true, "why")),
             row("extend", 4, new DeliveryAction.Extend(IN_FLIGHT, MINUTE)),
             row("reject", 4, new DeliveryAction.Reject(IN_FLIGHT, "why")),
-            row("add-dead-letters", 4, new DeliveryAction.AddDeadLetters("q", BODY, "why"), DISK, HELD_RESERVE),
-            row("redrive", 4, new DeliveryAction.Redrive("q", 2), CAPACITY, CAPACITY_BYTES),
-            row("redrive-page", 6, new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE), CAPACITY, CAPACITY_BYTES),
-            row("atomic-offer", 4, atomically(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
-            row("atomic-delayed", 4, atomically(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row(
+                    "add-dead-letters",
+                    4,
+                    new DeliveryAction.AddDeadLetters("q", BODY, "why"),
+                    DISK_RESERVE,
+                    MEMORY_RESERVE,
+                    HELD_RESERVE),
+            row("redrive", 4, new DeliveryAction.Redrive("q", 2), MEMORY_RESERVE, CAPACITY, CAPACITY_BYTES),
+            row(
+                    "redrive-page",
+                    6,
+                    new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE),
+                    MEMORY_RESERVE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("atomic-offer", 4, atomically(OFFER), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row("atomic-delayed", 4, atomically(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
             row("atomic-ack", 4, atomically(ACK)),
-            row("atomic-ack-and-delayed", 4, atomically(ACK, DELAYED), DISK),
+            row("atomic-ack-and-delayed", 4, atomically(ACK, DELAYED), DISK_SHARE),
+            row(
+                    "atomic-ack-and-smaller-offer",
+                    4,
+                    atomically(ACK, new QueueAction.Offer("other", List.of(new byte[0]))),
+                    DISK_RESERVE),
+            row(
+                    "atomic-ack-and-two-offers",
+                    4,
+                    atomically(ACK, new QueueAction.Offer("q", List.of(new byte[1], new byte[1]))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("offer-to-other-queue", 4, new QueueAction.OfferDelayed("other", BODY, MINUTE), DISK, HELD),
+            row("receive-from-other-queue", 4, new DeliveryAction.Receive("other", 2, MINUTE), HELD_RESERVE),
             row("atomic-put", 4, atomically(put('b', 1)), DISK, MAP_MEMORY),
             row("atomic-shrink-one-key-twice", 4, atomically(put('a', 0), put('a', 0), put('b', 1)), DISK, MAP_MEMORY),
-            row("idempotent-offer", 4, once(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
-            row("idempotent-delayed", 4, once(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("idempotent-offer", 4, once(OFFER), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row("idempotent-delayed", 4, once(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
             row("idempotent-atomic-put", 4, once(atomically(put('b', 1))), DISK, MAP_MEMORY),
             row("idempotent-duplicate", 4, new CompositeAction.Idempotent("known", 1, DELAYED), DISK),
-            row("restore-element", 6, restore(0, null), DISK, CAPACITY, CAPACITY_BYTES),
-            row("restore-delayed", 6, restore(MINUTE, null), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("restore-element", 6, restore(0, null), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row("restore-delayed", 6, restore(MINUTE, null), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
             row(
                     "restore-dead-letter",
                     6,
                     restore(0, new SavedElement.DeadLetter("why", 2, MINUTE)),
-                    DISK,
-                    HELD,
-                    HELD_RESERVE),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    HELD),
             row(
                     "restore-entry",
                     6,
@@ -146,7 +202,14 @@ final class ActionTable {
             row("delete-element", 7, new ElementAction.Delete("q", 2)),
             row("retry-element", 7, new ElementAction.Retry("q", 1), CAPACITY, CAPACITY_BYTES),
             row("deliver-element", 7, new ElementAction.DeliverNow("other", 2)),
-            row("move-element", 7, new ElementAction.Move("q", 3, 1, "q", BODY.get(0)), DISK, CAPACITY, CAPACITY_BYTES),
+            row(
+                    "move-element",
+                    7,
+                    new ElementAction.Move("q", 3, 1, "q", BODY.get(0)),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
             row("pause", 7, new ElementAction.Pause("q", true)),
             row("resume", 7, new ElementAction.Pause("q", false)),
             row("create-queue-with-window", 8, new CatalogAction.CreateQueue(WINDOW)),
@@ -159,14 +222,20 @@ final class ActionTable {
                     "offer-without-options",
                     8,
                     new QueueAction.OfferWith("q", BODY.get(0), null, 0),
-                    DISK,
+                    DISK_SHARE,
+                    OFFER_SHARE,
                     CAPACITY,
                     CAPACITY_BYTES),
-            row("offer-keyed", 8, KEYED, DISK, CAPACITY, CAPACITY_BYTES),
-            row("offer-keyed-delayed", 8, KEYED_DELAYED, DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("offer-keyed", 8, KEYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row("offer-keyed-delayed", 8, KEYED_DELAYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
             row("offer-duplicate", 8, new QueueAction.OfferWith("q", BODY.get(0), REMEMBERED, 0), DISK),
             row("cancel-element", 8, new ElementAction.Cancel("q", 3)),
-            row("restore-keys", 8, new RestoreAction.AddKeys("q", List.of(new SavedKey(DIGEST, MINUTE))), DISK),
+            row(
+                    "restore-keys",
+                    8,
+                    new RestoreAction.AddKeys("q", List.of(new SavedKey(DIGEST, MINUTE))),
+                    DISK,
+                    OFFER_SHARE),
             row("put-with-expiry", 8, PUT_EXPIRING, DISK, MAP_MEMORY),
             row("put-smaller-with-expiry", 8, new MapAction.PutWithExpiry(put('a', 1), 0, false), DISK),
             row("acquire-lock", 8, new LockAction.Acquire("free", DIGEST, "owner", MINUTE)),
@@ -175,26 +244,46 @@ final class ActionTable {
             row("check-lock", 8, HOLDING),
             row("raise-tokens", 8, new LockAction.RaiseTokens(1_000)),
             row("break-lock", 10, new LockAction.Break("held", 1)),
-            row("atomic-keyed", 8, atomically(KEYED), DISK, CAPACITY, CAPACITY_BYTES),
+            row("atomic-keyed", 8, atomically(KEYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row(
                     "atomic-keyed-delayed",
                     8,
                     atomically(KEYED_DELAYED),
-                    DISK,
+                    DISK_SHARE,
+                    OFFER_SHARE,
                     CAPACITY,
                     CAPACITY_BYTES,
-                    HELD,
-                    HELD_RESERVE),
-            row("atomic-ack-and-keyed-delayed", 8, atomically(ACK, KEYED_DELAYED), DISK),
+                    HELD),
+            row("atomic-ack-and-keyed-delayed", 8, atomically(ACK, KEYED_DELAYED), DISK_SHARE, OFFER_SHARE),
             row("atomic-put-with-expiry", 8, atomically(PUT_EXPIRING), DISK, MAP_MEMORY),
             row("atomic-holding-and-ack", 8, atomically(HOLDING, ACK)),
-            row("atomic-holding-and-offer", 8, atomically(HOLDING, OFFER), DISK, CAPACITY, CAPACITY_BYTES),
-            row("idempotent-atomic-keyed", 8, once(atomically(HOLDING, KEYED)), DISK, CAPACITY, CAPACITY_BYTES));
+            row(
+                    "atomic-holding-and-offer",
+                    8,
+                    atomically(HOLDING, OFFER),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row(
+                    "idempotent-atomic-keyed",
+                    8,
+                    once(atomically(HOLDING, KEYED)),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES));
 
     private ActionTable() {}
 
     private static Row row(String name, int level, Action action, Limit... refusedAt) {
-        return new Row(name, level, action, Set.of(refusedAt));
+        Set<Limit> stages = EnumSet.noneOf(Limit.class);
+        for (Limit first : refusedAt) {
+            for (Limit limit = first; limit != null; limit = limit.next) {
+                stages.add(limit);
+            }
+        }
+        return new Row(name, level, action, stages);
     }
 
     private static byte[] key(char name) {

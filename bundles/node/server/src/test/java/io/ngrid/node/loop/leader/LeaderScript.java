@@ -17,6 +17,7 @@ import io.ngrid.node.rpc.WriteBatcher;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -98,7 +99,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
                 SECOND,
                 new LeaderSessions(SELF, SESSION_TIMEOUT, now),
                 admission,
-                new MemoryLimits(MAPS_MAX),
+                new MemoryLimits(MAPS_MAX, QueueBudget.UNLIMITED),
                 applier.state(),
                 this,
                 this,

@@ -1,0 +1,36 @@
+package io.ngrid.node.loop.apply;
+
+import java.util.Map;
+
+/**
+ * One measurement of the disk, from which each queue's share follows [Q34].
+ *
+ * @param availableBytes the space that can be used before the disk counts as full; negative if it does
+ * @param lowBytes the free space below which the disk counts as full [D3]
+ * @param stepBytes how much atomic steps that free space may add until the next measurement
+ * @param queues the size of each queue's files by creation index, largest first
+ */
+public record DiskRoom(long availableBytes, long lowBytes, long stepBytes, Map<Long, Long> queues) {
+    /** Before the first measurement. */
+    public static final DiskRoom UNKNOWN = new DiskRoom(Long.MAX_VALUE / 2, 0, 0, Map.of());
+
+    /** The size of the largest queue. */
+    public long largestBytes() {
+        return queues.isEmpty() ? 0 : queues.values().iterator().next();
+    }
+
+    /** The size up to which a queue is within its share, however little space is left. */
+    public long minimumShare() {
+        return lowBytes / 8;
+    }
+
+    /** The space that a queue of the given size must leave to the others. */
+    public long headroom(long queueBytes) {
+        return Math.min(queueBytes / 4, 8 * lowBytes);
+    }
+
+    /** Whether a queue of the given size has reached its share once more bytes are written. */
+    public boolean exceedsShare(long queueBytes, long writtenBytes) {
+        return queueBytes > minimumShare() && availableBytes - writtenBytes < headroom(queueBytes);
+    }
+}

@@ -1,0 +1,113 @@
+package io.ngrid.node.loop.leader;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Footprint;
+import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.node.loop.apply.DiskRoom;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the leader's disk has room for a write [D3] [Q34]. Event loop only. */
+final class DiskAdmission {
+    /** About the size of a record's header, so that many empty elements do not count as nothing. */
+    private static final int ITEM_BYTES = 32;
+
+    private final DeliveredSizes sizes;
+    private @Nullable String full;
+    private DiskRoom room = DiskRoom.UNKNOWN;
+    private long largestBytes;
+
+    /** Bytes proposed since {@link #room} was measured. */
+    private long writtenBytes;
+
+    DiskAdmission(DeliveredSizes sizes) {
+        this.sizes = sizes;
+    }
+
+    void setFull(@Nullable String reason) {
+        full = reason;
+    }
+
+    boolean isFull() {
+        return full != null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an equal measurement is still a new one
+    void setRoom(DiskRoom measured) {
+        if (measured != room) {
+            room = measured;
+            largestBytes = measured.largestBytes();
+            writtenBytes = 0;
+        }
+    }
+
+    void proposed(long bytes) {
+        writtenBytes += bytes;
+    }
+
+    /**
+     * Returns the reason for rejecting an action, or null.
+     *
+     * @param settled whether the action will not be executed again, so that it adds nothing to its queues
+     */
+    @Nullable
+    String rejection(GridState state, Action action, boolean settled) {
+        if (full == null && (settled || !room.exceedsShare(largestBytes, writtenBytes))) {
+            return null;
+        }
+        Footprint footprint = action.footprint(state);
+        if (!footprint.disk()) {
+            return null;
+        }
+        if (full != null) {
+            boolean drains = (settled && !footprint.acks().isEmpty())
+                    || footprint.count(Kind.POLLED_DEAD_LETTER) > 0
+                    || freesSpace(state, action, footprint);
+            return drains && writtenBytes < room.stepBytes() ? null : full;
+        }
+        for (Footprint.Use use : footprint.uses()) {
+            QueueState queue = use.kind() == Kind.ELEMENT ? state.queue(use.queue()) : null;
+            if (queue != null && room.exceedsShare(diskBytes(queue), writtenBytes)) {
+                return freesSpace(state, action, footprint) ? null : message(queue);
+            }
+        }
+        return null;
+    }
+
+    private boolean freesSpace(GridState state, Action action, Footprint footprint) {
+        long freed = 0;
+        for (DeliveryRef ack : footprint.acks()) {
+            freed += ITEM_BYTES + size(state, ack);
+        }
+        long items = footprint.count(Kind.ELEMENT) + footprint.entries().size();
+        return freed > action.bytes() + ITEM_BYTES * items;
+    }
+
+    /** If an earlier leader delivered the element, or many others followed it, the average of its queue is used. */
+    private long size(GridState state, DeliveryRef ack) {
+        int known = sizes.get(ack.created(), ack.sequence());
+        QueueState queue = state.queue(ack.queue());
+        if (known != DeliveredSizes.UNKNOWN || queue == null) {
+            return Math.max(0, known);
+        }
+        String origin = queue.origin();
+        QueueState source = origin == null ? null : state.queue(origin);
+        long elements =
+                queue.totalSize() + (source == null ? state.counts(queue).dead() : source.totalSize());
+        return Math.max(0, diskBytes(queue) / Math.max(1, elements) - ITEM_BYTES);
+    }
+
+    /** A queue shares its creation index, and its files, with its dead-letter queue. */
+    private long diskBytes(QueueState queue) {
+        return room.queues().getOrDefault(queue.created(), 0L);
+    }
+
+    private String message(QueueState queue) {
+        return "storage full for queue " + queue.settings().name() + ": with its dead letters it takes "
+                + (diskBytes(queue) >> 20) + " MiB on the leader's disk, and the last "
+                + (room.headroom(diskBytes(queue)) >> 20) + " MiB are kept for other queues."
+                + " Consume or purge its elements and dead letters, or free disk space";
+    }
+}

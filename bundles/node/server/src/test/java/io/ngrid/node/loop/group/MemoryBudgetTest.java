@@ -1,0 +1,92 @@
+package io.ngrid.node.loop.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.SavedKey;
+import io.ngrid.node.loop.leader.LeaderScript;
+import io.ngrid.node.state.DryRun;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueBudget;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.Member;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** [Q33] */
+class MemoryBudgetTest {
+    private static final long MIB = 1 << 20;
+    private static final long SECOND = 1_000_000_000L;
+    private static final Member SELF = LeaderScript.member(3);
+    private static final Member PEER = LeaderScript.member(1);
+
+    private static MemoryBudget budget(long heapBytes, @Nullable Long configured) {
+        return new MemoryBudget(SELF.node(), new MemoryBudget.Options(heapBytes, configured), GridState.EMPTY, 0);
+    }
+
+    /** The manual lists these values. */
+    @ParameterizedTest
+    @CsvSource({
+        "64, 0, 16",
+        "256, 0, 115",
+        "512, 0, 268",
+        "1024, 0, 576",
+        "4096, 0, 2419",
+        "512, 128, 140",
+        "256, 128, 28"
+    })
+    void defaultFollowsTheHeapAndTheMaps(long heap, long maps, long limit) {
+        assertThat(MemoryBudget.defaultLimit(heap * MIB, maps * MIB) / MIB).isEqualTo(limit);
+    }
+
+    @Test
+    void lowestLimitOfTheConnectedNodesApplies() {
+        MemoryBudget memory = budget(512 * MIB, 100 * MIB);
+        memory.reported(PEER, 200 * MIB);
+        assertThat(memory.budget()).isEqualTo(new QueueBudget(100 * MIB, "node-3"));
+        memory.reported(PEER, 50 * MIB);
+        memory.reported(PEER, 0);
+        assertThat(memory.budget()).isEqualTo(new QueueBudget(50 * MIB, "node-1"));
+        assertThat(memory.limit()).as("a node never repeats a peer's limit").isEqualTo(100 * MIB);
+        memory.disconnected(PEER);
+        assertThat(memory.budget()).isEqualTo(new QueueBudget(100 * MIB, "node-3"));
+    }
+
+    @Test
+    void reportsAConfiguredLimitThatTheHeapCannotHold() {
+        assertThat(budget(512 * MIB, 384 * MIB).problem()).isEmpty();
+        assertThat(budget(512 * MIB, 385 * MIB).problem())
+                .isEqualTo("a heap of 512 MiB leaves 384 MiB for queues, but queues.memory.max is 385 MiB");
+    }
+
+    @Test
+    void reportsStoredDataAboveItsLimitUntilItIsGone() {
+        Configuration alone =
+                new Configuration(new ClusterId(new UUID(1, 1)), List.of(SELF), 0).atLevel(FeatureLevel.LATEST);
+        DryRun run = new DryRun(GridState.EMPTY
+                .apply(new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, alone.encode()))
+                .state());
+        run.execute(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
+        run.execute(new RestoreAction.AddKeys(
+                "q",
+                LongStream.range(0, 1_000)
+                        .mapToObj(key -> new SavedKey(new UUID(key, 0), 0))
+                        .toList()));
+        MemoryBudget memory = budget(2 * run.state().queuesMemory().bytes(), null);
+        memory.tick(run.state(), SECOND);
+        assertThat(memory.problem()).endsWith("but they take 1 MiB");
+        memory.tick(GridState.EMPTY, 2 * SECOND);
+        assertThat(memory.problem()).isEmpty();
+    }
+}

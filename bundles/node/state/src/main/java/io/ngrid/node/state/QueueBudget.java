@@ -1,0 +1,175 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Footprint;
+import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.node.command.Footprint.Use;
+import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The heap that the element state of all queues may take on each node, and each queue's share of it [Q33].
+ *
+ * <p>A share is a multiple of the memory that is still free. One queue can therefore use most of the budget, no queue can use all of it, and
+ * a check examines only the queues that the action names.
+ *
+ * @param node the node with the lowest limit, which is the budget
+ */
+public record QueueBudget(long bytes, String node) {
+    public static final QueueBudget UNLIMITED = new QueueBudget(Long.MAX_VALUE / 64, "");
+
+    /** A single queue reaches its share for offers at 90 % of the budget. */
+    private static final int OFFER_FACTOR = 9;
+
+    /** A single queue reaches its share for receives at 95 % of the budget. */
+    private static final int RECEIVE_FACTOR = 19;
+
+    /** An upper bound on the memory that an action adds to the state. */
+    public static long growth(Footprint footprint) {
+        long bytes = 0;
+        for (var rest = footprint.uses(); !rest.isEmpty(); rest = rest.tail()) { // on the hot path, so no iterator
+            bytes += growth(rest.head());
+        }
+        return bytes;
+    }
+
+    private static long growth(Use use) {
+        boolean paged = use.kind() == Kind.LEASE || use.kind() == Kind.REDRIVE;
+        return itemBytes(use.kind()) * (paged ? Math.min(use.count(), DeliveryExecution.MAX_RECEIVE) : use.count());
+    }
+
+    /** The estimates of {@link QueueState#memoryBytes} for items that cannot be packed. */
+    private static long itemBytes(Kind kind) {
+        return switch (kind) {
+            case ELEMENT -> 5; // its size, if the queue has a capacity in bytes
+            case DEDUP_KEY -> 48;
+            case DELAY, HISTORY, LEASE, REDRIVE -> 160;
+            case ORDERING_KEY -> 320;
+            case DEAD_LETTER, POLLED_DEAD_LETTER -> 440;
+        };
+    }
+
+    /** The memory of a queue and its dead letters. */
+    public static long usedBy(GridState state, QueueState queue) {
+        return queue.memoryBytes() + deadLettersMemory(state, queue);
+    }
+
+    /** The growth that may be proposed before earlier proposals have been applied. It shrinks as the first rejection approaches. */
+    public long window(GridState state) {
+        return Math.max(bytes / 100, (firstRejection() - state.queuesMemory().bytes()) / 2);
+    }
+
+    /** Whether every action with the given growth is admitted. */
+    boolean isAmple(GridState state, long growth) {
+        return state.queuesMemory().bytes() + growth <= firstRejection();
+    }
+
+    private long firstRejection() {
+        return bytes / (OFFER_FACTOR + 1) * OFFER_FACTOR;
+    }
+
+    /** Returns the reason for rejecting an action, or null if every queue that it adds to is within its share. */
+    @Nullable
+    String rejection(GridState state, Footprint footprint) {
+        long free = bytes - state.queuesMemory().bytes();
+        long growth = growth(footprint);
+        for (Map.Entry<String, Demand> entry : demands(footprint).entrySet()) {
+            QueueState queue = state.queue(entry.getKey());
+            String reason = queue == null || queue.origin() != null // the state machine reports these
+                    ? null
+                    : rejection(state, queue, entry.getValue(), free, growth);
+            if (reason != null) {
+                return reason;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String rejection(GridState state, QueueState queue, Demand demand, long free, long growth) {
+        long letters = deadLettersMemory(state, queue);
+        long used = queue.memoryBytes() + letters;
+        long minimum = minimumShare(state);
+        boolean reserveUsed = free <= -bytes / 8;
+        // Without delayed and blocked elements and deduplication keys, because a queue that consists of them must still
+        // drain.
+        Held held = queue.held();
+        long received = letters + itemBytes(Kind.LEASE) * (held.inFlight() + (long) held.returned());
+        if (demand.kinds.contains(Kind.LEASE)) {
+            return used > Math.max(minimum, RECEIVE_FACTOR * free) && received > minimum
+                    ? message(
+                            state, queue, "receives", "Acknowledge its elements, or purge or redrive its dead letters")
+                    : null;
+        }
+        if (demand.kinds.contains(Kind.POLLED_DEAD_LETTER)) {
+            return reserveUsed && received > minimum
+                    ? message(state, queue, "dead letters", "Purge or redrive its dead letters")
+                    : null;
+        }
+        if (demand.kinds.contains(Kind.REDRIVE)) {
+            return reserveUsed && queue.memoryBytes() > minimum && queue.size() > 0
+                    ? message(state, queue, "redrives", "Consume its ready elements first, or purge its dead letters")
+                    : null;
+        }
+        boolean replaces = demand.acks >= demand.elements && !demand.kinds.contains(Kind.DEDUP_KEY);
+        boolean tracksSizes = queue.settings().deliveries().capacityBytes() != null;
+        long added = demand.bytes - (tracksSizes ? 0 : demand.elements * itemBytes(Kind.ELEMENT));
+        return !replaces && used + added > Math.max(minimum, OFFER_FACTOR * (free - growth + demand.bytes - added))
+                ? message(
+                        state,
+                        queue,
+                        added > minimum ? "this offer of " + demand.elements + " elements" : "offers",
+                        "Consume or purge its elements, purge or redrive its dead letters, or shorten its dedup.window")
+                : null;
+    }
+
+    /** The share of a queue however full the memory is. With their dead-letter queues, all queues together get an eighth of the budget. */
+    private long minimumShare(GridState state) {
+        return Math.max(
+                QueueMemory.SMALL_BYTES,
+                bytes / (4L * Math.max(16, state.queues().size())));
+    }
+
+    private String message(GridState state, QueueState queue, String rejected, String remedy) {
+        return "queue " + queue.settings().name() + " has no memory left for " + rejected
+                + ": with its dead letters it takes "
+                + usedBy(state, queue) + " bytes on every node, all queues take "
+                + state.queuesMemory().bytes() + ", and the budget is " + bytes + ". " + remedy
+                + ". To raise the budget, raise the heap or queues.memory.max, first on " + node;
+    }
+
+    private static long deadLettersMemory(GridState state, QueueState queue) {
+        String name = queue.deadLetters();
+        QueueState letters = name == null ? null : state.queue(name);
+        return letters == null ? 0 : letters.memoryBytes();
+    }
+
+    /** What an action does to one queue. */
+    private static final class Demand {
+        final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        long bytes;
+        long elements;
+        long acks;
+    }
+
+    private static Map<String, Demand> demands(Footprint footprint) {
+        Map<String, Demand> demands = new LinkedHashMap<>();
+        for (Use use : footprint.uses()) {
+            Demand demand = demands.computeIfAbsent(use.queue(), name -> new Demand());
+            demand.kinds.add(use.kind());
+            demand.bytes += growth(use);
+            demand.elements += use.kind() == Kind.ELEMENT ? use.count() : 0;
+        }
+        for (DeliveryRef ack : footprint.acks()) {
+            Demand demand = demands.get(ack.queue());
+            if (demand != null) {
+                demand.acks++;
+            }
+        }
+        return demands;
+    }
+}

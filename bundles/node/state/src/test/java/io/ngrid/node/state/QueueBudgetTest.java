@@ -1,0 +1,192 @@
+package io.ngrid.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.spi.FeatureLevel;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** [Q33] */
+class QueueBudgetTest {
+    private static final long MIB = 1 << 20;
+    private static final long HOUR = 3_600_000_000_000L;
+    private static final byte[] BODY = {1};
+
+    private enum Item {
+        DELAYED(i -> new QueueAction.OfferDelayed("q", List.of(BODY), HOUR + i * 20_000_000L)),
+        DEDUPLICATED(i -> new QueueAction.OfferWith("q", BODY, new UUID(i, i), 0)),
+        ORDERED_BY_FEW_KEYS(i -> ordered("key-" + i % 10)),
+        ORDERED_BY_DISTINCT_KEYS(i -> ordered("key-" + i)),
+        DEAD_LETTER(i -> new DeliveryAction.AddDeadLetters("q", List.of(BODY), "lease expired")),
+        RESTORED_DEAD_LETTER(i -> new RestoreAction.AddElements(
+                "q",
+                List.of(new SavedElement(
+                        BODY, 3, 0, false, 0, "node-1", new SavedElement.DeadLetter("x".repeat(200), 3, 0))))),
+        IN_FLIGHT(i -> new DeliveryAction.Receive("q", 1, HOUR));
+
+        @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+        private final IntFunction<Action> action;
+
+        Item(IntFunction<Action> action) {
+            this.action = action;
+        }
+    }
+
+    private final TestGrid grid = TestGrid.withSession();
+    private final MemoryLimits limits = new MemoryLimits(Long.MAX_VALUE, new QueueBudget(MIB, "node-2"));
+    private DryRun run = new DryRun(GridState.EMPTY);
+
+    @BeforeEach
+    void createQueues() {
+        grid.upgradeTo(FeatureLevel.LATEST);
+        for (String name : List.of("q", "other")) {
+            grid.run(new CatalogAction.CreateQueue(
+                    QueueSettings.of(name, "bytes").with(DeliverySettings.UNSET.withMaxDeliveries(1))));
+        }
+        run = new DryRun(grid.state);
+    }
+
+    private static Action ordered(String key) {
+        return new QueueAction.OfferWith("q", Envelope.wrap(BODY, key, Map.of()), null, 0);
+    }
+
+    private static Action offer(String queue, int count) {
+        return new QueueAction.Offer(queue, Collections.nCopies(count, BODY));
+    }
+
+    private @Nullable String rejection(Action action) {
+        return limits.rejection(run.state(), action, MemoryLimits.growth(action));
+    }
+
+    private Result admit(Action action) {
+        assertThat(rejection(action)).isNull();
+        Result result = run.execute(action);
+        assertThat(result).isNotInstanceOf(Result.Failed.class);
+        return result;
+    }
+
+    /** Executes actions until one is rejected, and returns the reason. */
+    private String fill(IntFunction<Action> actions) {
+        for (int i = 0; i < 1_000_000; i++) {
+            String rejection = rejection(actions.apply(i));
+            if (rejection != null) {
+                return rejection;
+            }
+            run.execute(actions.apply(i));
+        }
+        throw new AssertionError("nothing is rejected at " + used() + " bytes");
+    }
+
+    private long used() {
+        return run.state().queuesMemory().bytes();
+    }
+
+    private int receiveAndAck(String queue) {
+        Result.Received received = (Result.Received) admit(new DeliveryAction.Receive(queue, 10, HOUR));
+        for (long sequence : received.sequences()) {
+            admit(new DeliveryAction.Ack(new DeliveryRef(queue, received.queue(), sequence, received.receipt())));
+        }
+        return received.sequences().size();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void growthIsAnUpperBound(Item item) {
+        run.execute(offer("q", 5_000));
+        long bound = used() + 4_096; // items are allocated in blocks
+        for (int i = 0; i < 5_000; i++) {
+            bound += MemoryLimits.growth(item.action.apply(i));
+            run.execute(item.action.apply(i));
+        }
+        assertThat(used()).isLessThanOrEqualTo(bound);
+    }
+
+    /** At a hundredth of the size. The serial collector leaves 990 MiB of a 1 GiB heap, which makes a budget of 555 MiB. */
+    @ParameterizedTest
+    @CsvSource({"DELAYED, 20000", "DEDUPLICATED, 20000", "ORDERED_BY_DISTINCT_KEYS, 20000", "IN_FLIGHT, 20000"})
+    void eachFormerCountLimitIsAdmittedOnOneGibibyte(Item item, int count) {
+        limits.setBudget(new QueueBudget(555 * MIB / 100, "node-2"));
+        admit(offer("q", count));
+        for (int i = 0; i < count; i++) {
+            admit(item.action.apply(i));
+        }
+    }
+
+    @Test
+    void offersAreRejectedFirstAndThenReceivesWhileAnotherQueueContinues() {
+        admit(offer("q", 100_000));
+        assertThat(fill(Item.DEDUPLICATED.action))
+                .matches(
+                        "queue q has no memory left for offers: with its dead letters it takes \\d+ bytes on every node, all queues take"
+                                + " \\d+, and the budget is 1048576. Consume .* first on node-2");
+        assertThat(used()).isBetween(MIB * 89 / 100, MIB * 91 / 100);
+
+        assertThat(fill(Item.IN_FLIGHT.action)).startsWith("queue q has no memory left for receives");
+        assertThat(used()).isBetween(MIB * 95 / 100, MIB * 96 / 100);
+        assertThat(rejection(offer("q", 1))).startsWith("queue q has no memory left for offers");
+
+        admit(new QueueAction.OfferDelayed("other", Collections.nCopies(100, BODY), HOUR));
+        admit(offer("other", 100_000));
+        assertThat(receiveAndAck("other")).isEqualTo(10);
+    }
+
+    @Test
+    void deadLettersCountTowardsTheirQueue() {
+        admit(offer("q", 10));
+        for (int i = 0; used() < 200_000; i++) {
+            run.execute(Item.RESTORED_DEAD_LETTER.action.apply(i));
+            run.execute(new DeliveryAction.Receive("q.dlq", 1, HOUR));
+        }
+        limits.setBudget(new QueueBudget(used(), "node-2"));
+        assertThat(rejection(offer("q", 1))).isNotNull();
+        assertThat(rejection(Item.IN_FLIGHT.action.apply(0))).isNotNull();
+        admit(new DeliveryAction.Receive("q.dlq", 1, HOUR));
+        admit(new QueueAction.Clear("q.dlq"));
+        assertThat(receiveAndAck("q")).isEqualTo(10);
+    }
+
+    @Test
+    void blockedElementsFarAboveTheBudgetDrainByReceiving() {
+        int count = 0;
+        while (used() < 200_000) {
+            run.execute(Item.ORDERED_BY_FEW_KEYS.action.apply(count++));
+        }
+        limits.setBudget(new QueueBudget(65_536, "node-2"));
+        assertThat(rejection(offer("q", 1))).isNotNull();
+        admit(offer("other", 10));
+        assertThat(receiveAndAck("other")).isEqualTo(10);
+        while (count > 0) {
+            count -= receiveAndAck("q");
+        }
+        assertThat(Objects.requireNonNull(run.state().queue("q")).totalSize()).isZero();
+        admit(offer("q", 1));
+    }
+
+    @Test
+    void singleOfferCannotExceedTheBudget() {
+        assertThat(rejection(new QueueAction.OfferDelayed("q", Collections.nCopies(100_000, BODY), HOUR)))
+                .startsWith("queue q has no memory left for this offer of 100000 elements");
+        admit(offer("q", 1_000_000));
+    }
+}
