@@ -7,7 +7,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>If the listener returns normally, the element is acknowledged and removed from the queue. If it throws anything,
  * the element is redelivered with exponential backoff, starting at one second and doubling up to five minutes. After
- * {@code max.deliveries} attempts the element becomes a dead letter.
+ * {@code max.deliveries} attempts the element becomes a dead letter. The attempt does not count if the exception is or
+ * wraps a {@link StorageFullException}, {@link OverloadedException} or {@link NoQuorumException}, or comes from
+ * {@code add} on a full queue: the element is then redelivered, with a short backoff, until NGrid accepts the call.
  *
  * <p>Delivery is at least once: an element is also redelivered if the process crashes or the lease expires before the
  * listener returns. Processing must therefore either be idempotent or commit its results atomically with the

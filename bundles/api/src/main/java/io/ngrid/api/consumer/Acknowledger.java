@@ -17,12 +17,13 @@ final class Acknowledger<E> {
     private final DeliverySettler settler;
 
     /** An entry stays here until its acknowledgement has a definite result. */
-    private final ArrayDeque<Entry<E>> pending = new ArrayDeque<>();
+    private final ArrayDeque<Entry<E>> pending;
 
     private boolean closed;
 
     Acknowledger(int capacity, LeaseKeeper<E> leases, DeliverySettler settler) {
         this.capacity = capacity;
+        this.pending = new ArrayDeque<>(capacity); // it would lose its entries if it failed to grow
         this.leases = leases;
         this.settler = settler;
     }

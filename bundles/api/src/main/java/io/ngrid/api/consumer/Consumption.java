@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Consumption<E> implements QueueConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(Consumption.class);
+    private static final long FAILURE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long PAUSE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
@@ -66,11 +67,12 @@ public final class Consumption<E> implements QueueConsumer {
         this.timeouts = timeouts;
         this.buffer = new PrefetchBuffer<>(settings.prefetch(), DistributedQueue.MAX_RECEIVE);
         this.leases = new LeaseKeeper<>(this.queue, settings);
-        OutageLog outageLog = new OutageLog(this.queue);
-        DeliverySettler settlement = new DeliverySettler(this.queue, outageLog, stopRetrying);
+        DeliverySettler settlement =
+                new DeliverySettler(this.queue, new OutageLog(this.queue, "settle elements"), stopRetrying);
         FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
         QueueOrder order = new QueueOrder(queue);
-        Receiver<E> receiver = new Receiver<>(queue, settings, buffer, leases, order, outageLog, closing);
+        Receiver<E> receiver =
+                new Receiver<>(queue, settings, buffer, leases, order, new OutageLog(this.queue, "receive"), closing);
         this.acknowledger = new Acknowledger<>(settings.prefetch(), leases, settlement);
         this.supervisor = new Supervisor<>(
                 this.queue,
@@ -88,6 +90,7 @@ public final class Consumption<E> implements QueueConsumer {
                         receiver,
                         failures,
                         new UncountedReturns(),
+                        new Refusals(new OutageLog(this.queue, "complete elements"), closing),
                         listener),
                 receiver,
                 acknowledger);
@@ -153,9 +156,19 @@ public final class Consumption<E> implements QueueConsumer {
     }
 
     private void supervise() {
+        Throwable failure = null;
         while (true) {
             try {
-                if (!awaitTick()) {
+                if (failure != null) { // not in the catch block, where running out of memory would end the thread
+                    TimeUnit.NANOSECONDS.sleep(FAILURE_PAUSE_NANOS);
+                    LOG.error(
+                            "queue={}: cannot extend leases or replace threads; retrying",
+                            queue,
+                            Printable.trace(failure));
+                }
+                boolean due = failure instanceof OutOfMemoryError && closed.getCount() > 0;
+                failure = null;
+                if (!due && !awaitTick()) {
                     terminated.complete(null);
                     return;
                 }
@@ -164,7 +177,7 @@ public final class Consumption<E> implements QueueConsumer {
                 supervisor.check(now);
                 // keep going: all leases depend on this thread
             } catch (InterruptedException | RuntimeException | Error e) {
-                LOG.error("queue={}: cannot extend leases or replace threads; retrying", queue, Printable.trace(e));
+                failure = e;
             }
         }
     }
@@ -190,6 +203,7 @@ public final class Consumption<E> implements QueueConsumer {
                 return true;
             }
             releaseIfQueuePaused();
+            supervisor.replaceEndedThreads();
         }
         return false;
     }

@@ -45,6 +45,10 @@ final class HeldDelivery<E> {
         return stage.compareAndSet(Stage.WAITING, Stage.DROPPED);
     }
 
+    boolean isDropped() {
+        return stage.get() == Stage.DROPPED;
+    }
+
     boolean isProcessing() {
         return stage.get() == Stage.WORKING;
     }

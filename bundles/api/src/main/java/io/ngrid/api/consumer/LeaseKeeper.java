@@ -56,11 +56,26 @@ final class LeaseKeeper<E> {
      */
     int release(List<HeldDelivery<E>> candidates) {
         // Drop all of them first, so that no worker starts a later element after an earlier one has been released.
-        List<HeldDelivery<E>> dropped =
-                candidates.stream().filter(HeldDelivery::dropWaiting).toList();
-        dropped.forEach(held::remove);
-        dropped.forEach(this::sendRelease);
-        return dropped.size();
+        try {
+            List<HeldDelivery<E>> dropped =
+                    candidates.stream().filter(HeldDelivery::dropWaiting).toList();
+            dropped.forEach(held::remove);
+            dropped.forEach(this::sendRelease);
+            return dropped.size();
+        } catch (Error e) {
+            abandon(candidates);
+            throw e;
+        }
+    }
+
+    /**
+     * Leaves the release to the next tick, after an error has interrupted the handover of deliveries. Their leases would
+     * otherwise be extended forever. Allocates nothing.
+     */
+    void abandon(List<HeldDelivery<E>> candidates) {
+        for (int i = 0; i < candidates.size(); i++) {
+            candidates.get(i).dropWaiting();
+        }
     }
 
     private void sendRelease(HeldDelivery<E> entry) {
@@ -84,7 +99,11 @@ final class LeaseKeeper<E> {
         for (HeldDelivery<E> entry : held) {
             boolean hung =
                     entry.processingNanos(nowNanos) > settings.handlingMax().toNanos();
-            if (!hung && nowNanos - entry.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
+            if (entry.isDropped()) {
+                unreleased.add(entry);
+                held.remove(entry);
+            } else if (!hung
+                    && nowNanos - entry.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
                 extend(entry, nowNanos);
             }
         }

@@ -1,34 +1,52 @@
 package io.ngrid.api.consumer;
 
 import io.ngrid.api.Printable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs each kind of failed cluster call once per outage, and logs the recovery. Thread-safe. */
+/**
+ * Logs each kind of failure of one activity once per outage, and logs the recovery. A queue at a limit alternates between
+ * both, so the same kind is logged at most once a minute. Thread-safe.
+ */
 final class OutageLog {
     private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
+    private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final String queue;
+    private final String activity;
     private @Nullable String loggedKind;
+    private long loggedNanos;
+    private volatile boolean failing;
 
-    OutageLog(String queue) {
+    /** @param activity completes the sentence "the consumer can ... again" */
+    OutageLog(String queue, String activity) {
         this.queue = queue;
+        this.activity = activity;
     }
 
     synchronized void failed(String action, Throwable e) {
-        String message = Printable.message(e.getMessage());
-        String kind = e.getClass().getName(); // messages may contain changing numbers
-        if (!kind.equals(loggedKind)) {
-            loggedKind = kind;
-            LOG.warn("queue={}: cannot {}, retrying: {}", queue, action, message);
+        long now = System.nanoTime();
+        // compares types, because messages may contain changing numbers
+        if (!e.getClass().getName().equals(loggedKind) || (!failing && now - loggedNanos >= QUIET_NANOS)) {
+            LOG.warn("queue={}: cannot {}, retrying: {}", queue, action, Printable.message(e.getMessage()));
+            loggedKind = e.getClass().getName();
+            loggedNanos = now;
+            failing = true;
         }
     }
 
-    synchronized void recovered() {
-        if (loggedKind != null) {
-            loggedKind = null;
-            LOG.info("queue={}: the consumer has reconnected to the cluster", queue);
+    void recovered() {
+        if (failing) {
+            logRecovery();
+        }
+    }
+
+    private synchronized void logRecovery() {
+        if (failing) {
+            failing = false;
+            LOG.info("queue={}: the consumer can {} again", queue, activity);
         }
     }
 }

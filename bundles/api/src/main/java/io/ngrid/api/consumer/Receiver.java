@@ -55,8 +55,13 @@ record Receiver<E>(
 
     private void fillBuffer(ConsumerThread thread, int wanted) throws InterruptedException {
         List<HeldDelivery<E>> held = receive(thread, wanted, RECEIVE_TIMEOUT);
-        if (!buffer.add(held)) {
-            leases.release(held);
+        try {
+            if (!buffer.add(held)) {
+                leases.release(held);
+            }
+        } catch (Error e) {
+            leases.abandon(held);
+            throw e;
         }
     }
 
@@ -94,11 +99,16 @@ record Receiver<E>(
         List<HeldDelivery<E>> held = received.stream()
                 .map(delivery -> new HeldDelivery<>(delivery, asked))
                 .toList();
-        leases.add(held);
-        int usable = aborted ? 0 : order.usable(held.size(), wanted);
-        if (usable < held.size()) {
-            leases.release(held.subList(usable, held.size()));
+        try {
+            leases.add(held);
+            int usable = aborted ? 0 : order.usable(held.size(), wanted);
+            if (usable < held.size()) {
+                leases.release(held.subList(usable, held.size()));
+            }
+            return held.subList(0, usable);
+        } catch (RuntimeException | Error e) {
+            leases.abandon(held);
+            throw e;
         }
-        return held.subList(0, usable);
     }
 }

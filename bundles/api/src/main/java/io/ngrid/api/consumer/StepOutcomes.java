@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,25 @@ public final class StepOutcomes {
      * @param status its status, or null while it has none
      */
     public static void record(List<? extends AtomicPart> parts, AtomicResult.@Nullable Status status) {
+        forEachDelivery(parts, delivery -> delivery.recordStep(status));
+    }
+
+    /**
+     * Records that a step threw.
+     *
+     * @param parts the parts of the step
+     * @param failure what it threw
+     * @since 1.5
+     */
+    public static void failed(List<? extends AtomicPart> parts, RuntimeException failure) {
+        forEachDelivery(parts, delivery -> delivery.recordFailedStep(failure));
+    }
+
+    private static void forEachDelivery(List<? extends AtomicPart> parts, Consumer<TrackingDelivery<?>> action) {
         for (AtomicPart part : parts) {
             TrackingDelivery<?> delivery = part instanceof AtomicPart.Ack ack ? RUNNING.get(ack.delivery()) : null;
             if (delivery != null) {
-                delivery.recordStep(status);
+                action.accept(delivery);
             }
         }
     }

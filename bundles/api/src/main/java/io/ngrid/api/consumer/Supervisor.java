@@ -62,20 +62,31 @@ final class Supervisor<E> {
         if (stopped) {
             return false;
         }
-        acknowledgers.removeIf(thread -> !thread.thread().isAlive());
-        if (acknowledgers.isEmpty() && settings.prefetch() > 0) {
-            acknowledgers.add(start("ack", thread -> acknowledger.run()));
+        boolean suspended = updateSuspension();
+        replaceEndedThreads();
+        return suspended || interrupted;
+    }
+
+    /** A thread ends unexpectedly if it runs out of memory outside the listener. */
+    synchronized void replaceEndedThreads() {
+        if (stopped) {
+            return;
         }
-        if (updateSuspension()) {
-            return true;
+        for (List<ConsumerThread> threads : List.of(acknowledgers, workers, receivers)) {
+            threads.removeIf(thread -> !thread.thread().isAlive());
+        }
+        if (acknowledgers.isEmpty() && settings.prefetch() > 0) {
+            start(acknowledgers, "ack", thread -> acknowledger.run());
+        }
+        if (buffer.isSuspended()) {
+            return;
         }
         for (long i = active(workers); i < settings.concurrency(); i++) {
-            workers.add(start(Long.toString(++workersStarted), worker::run));
+            start(workers, Long.toString(++workersStarted), worker::run);
         }
         if (active(receivers) == 0) {
-            receivers.add(start("receive", receiver::run));
+            start(receivers, "receive", receiver::run);
         }
-        return interrupted;
     }
 
     private boolean checkCalls(List<ConsumerThread> threads, long nowNanos) {
@@ -130,11 +141,11 @@ final class Supervisor<E> {
         return threads.stream().filter(thread -> !thread.isRetired()).count();
     }
 
-    private ConsumerThread start(String role, Consumer<ConsumerThread> task) {
+    private void start(List<ConsumerThread> threads, String role, Consumer<ConsumerThread> task) {
         ConsumerThread started =
                 new ConsumerThread("ngrid-consumer-" + queue + "-" + role, listener.getClassLoader(), task);
+        threads.add(started); // first, so that no thread runs unsupervised
         started.thread().start();
-        return started;
     }
 
     /** Stops starting threads and interrupts the current receives. */

@@ -31,6 +31,7 @@ final class TrackingDelivery<E> implements Delivery<E> {
     // Guarded by this.
     private Step step = Step.NONE;
     private @Nullable DeliveryId id;
+    private @Nullable Throwable refusal;
     private boolean returned;
 
     TrackingDelivery(Delivery<E> delivery) {
@@ -74,9 +75,20 @@ final class TrackingDelivery<E> implements Delivery<E> {
     /** See {@link StepOutcomes#record}. */
     synchronized void recordStep(AtomicResult.@Nullable Status status) {
         step = status == AtomicResult.Status.DUPLICATE ? Step.DUPLICATE : Step.OPEN;
+        refusal = status == AtomicResult.Status.FULL ? new CapacityReachedException() : null;
         if (status == AtomicResult.Status.DONE) {
             settled = true;
         }
+    }
+
+    /** See {@link StepOutcomes#failed}. */
+    synchronized void recordFailedStep(RuntimeException failure) {
+        refusal = Refusals.find(failure);
+    }
+
+    /** Why NGrid refused the latest step, if that reason passes; otherwise null. */
+    synchronized @Nullable Throwable refusal() {
+        return refusal;
     }
 
     private void settle(Runnable call) {
@@ -158,6 +170,9 @@ final class TrackingDelivery<E> implements Delivery<E> {
             return result;
         } catch (StaleDeliveryException e) {
             settled = true;
+            throw e;
+        } catch (RuntimeException e) {
+            recordFailedStep(e);
             throw e;
         }
     }

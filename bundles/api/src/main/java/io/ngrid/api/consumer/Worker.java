@@ -30,6 +30,7 @@ record Worker<E>(
         Receiver<E> receiver,
         FailureLog failures,
         UncountedReturns returns,
+        Refusals refusals,
         QueueListener<E> listener) {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
@@ -152,17 +153,29 @@ record Worker<E>(
 
     private boolean settleUnlessDone(HeldDelivery<E> held, TrackingDelivery<E> tracking, @Nullable Failure failure) {
         Delivery<E> delivery = held.delivery();
-        if (failure != null) {
+        Throwable refusal = failure == null || failure.refusal() == null ? tracking.refusal() : failure.refusal();
+        boolean unfinished = failure != null || tracking.isUnfinished();
+        if (refusal != null && unfinished && !tracking.isSettled()) {
+            int count = returns.add(delivery.id());
+            long pauseMillis = refusals.refused(refusal, count);
+            release(held, tracking, count);
+            refusals.pause(pauseMillis);
+        } else if (failure != null) {
             Duration pause = pause(held);
             failures.failed(held, pause, failure.trace(), System.nanoTime());
             retry(held, tracking, pause, failure.reason());
-        } else if (!tracking.isSettled() && tracking.isUnfinished()) {
-            Duration pause = RetryDelays.afterReturn(returns.add(delivery.id()), ThreadLocalRandom.current());
-            returnToQueue(held, tracking, () -> delivery.release(pause)); // a no-op if a step was applied after all
+        } else if (unfinished && !tracking.isSettled()) {
+            release(held, tracking, returns.add(delivery.id()));
         } else {
+            refusals.succeeded();
             return !tracking.isSettled();
         }
         return false;
+    }
+
+    private void release(HeldDelivery<E> held, TrackingDelivery<E> tracking, int count) {
+        Duration pause = RetryDelays.afterReturn(count, ThreadLocalRandom.current());
+        returnToQueue(held, tracking, () -> held.delivery().release(pause)); // a no-op if a step was applied after all
     }
 
     private Duration pause(HeldDelivery<?> held) {
@@ -184,13 +197,14 @@ record Worker<E>(
     }
 
     /** An exception thrown by a listener. Describing it runs application code, which can itself fail or hang. */
-    private record Failure(String reason, Throwable trace) {
+    private record Failure(
+            String reason, Throwable trace, @Nullable Throwable refusal) {
         static Failure of(Throwable thrown) {
             try {
-                return new Failure(thrown.toString(), Printable.trace(thrown));
+                return new Failure(thrown.toString(), Printable.trace(thrown), Refusals.find(thrown));
             } catch (Throwable e) {
                 String reason = thrown.getClass().getName() + " (its message cannot be read)";
-                return new Failure(reason, new Throwable(reason));
+                return new Failure(reason, new Throwable(reason), null);
             }
         }
     }

@@ -57,8 +57,13 @@ public final class AtomicSteps {
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
-        AtomicResult result =
-                split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
+        AtomicResult result;
+        try {
+            result = split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
+        } catch (RuntimeException e) {
+            StepOutcomes.failed(parts, e);
+            throw e;
+        }
         // DONE for an ID can be the stored result of another step [Q18], so the worker must still return its element.
         StepOutcomes.record(parts, id != null && result.isDone() ? null : result.status());
         return result;

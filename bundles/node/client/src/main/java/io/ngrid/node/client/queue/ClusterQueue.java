@@ -12,6 +12,7 @@ import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.CapacityReachedException;
 import io.ngrid.api.consumer.Consumption;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.ClusterCalls;
@@ -158,7 +159,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private void addOrThrow(byte[] body) {
         if (!calls.write(new QueueAction.Offer(name, List.of(body))).flag()) {
-            throw new IllegalStateException("Queue full");
+            throw new IllegalStateException("Queue full", new CapacityReachedException(name));
         }
     }
 
