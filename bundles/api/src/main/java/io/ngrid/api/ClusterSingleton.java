@@ -29,7 +29,8 @@ public interface ClusterSingleton {
      * unless the lock is lost or the node closes.
      *
      * <p>The thread is interrupted after the grace period, which is the service property {@code ngrid.shutdown.grace} or
-     * an argument of {@link NGridNode#singleton}. Do not return normally while the work is still running.
+     * an argument of {@link NGridNode#singleton}. Do not return normally while the work is still running. If
+     * this method throws an {@link OutOfMemoryError}, it is called again once the heap has room, up to three times in all.
      *
      * @throws Exception if the work may still be running; the lock is then not released, and another instance starts when
      *     its lease expires

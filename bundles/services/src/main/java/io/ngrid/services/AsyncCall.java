@@ -1,9 +1,10 @@
 package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.TaskTimer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** An asynchronous call that is reissued on the next node if its node closes without executing it. */
@@ -21,7 +22,7 @@ final class AsyncCall {
     private final long startNanos = System.nanoTime();
     private final long deadlineNanos;
     private final AsyncResult result = new AsyncResult();
-    private volatile @Nullable Future<?> timeoutTask;
+    private volatile TaskTimer.@Nullable Task timeoutTask;
     private volatile @Nullable NGridNode failedOn;
 
     AsyncCall(CurrentNode nodes, Body body, long timeoutNanos) {
@@ -57,14 +58,14 @@ final class AsyncCall {
         return failedOn == node;
     }
 
-    void setTimeoutTask(Future<?> timer) {
+    void setTimeoutTask(TaskTimer.Task timer) {
         timeoutTask = timer;
     }
 
     void issue(NGridNode node) {
-        Future<?> timer = timeoutTask;
+        TaskTimer.Task timer = timeoutTask;
         if (timer != null) {
-            timer.cancel(false);
+            timer.cancel();
         }
         result.attempt(() -> {
             CompletableFuture<@Nullable Object> future = call(node);
@@ -83,7 +84,14 @@ final class AsyncCall {
     }
 
     void fail(Throwable error) {
-        result.fail(error);
+        while (true) { // the future that calls this would swallow an error, and the caller would wait forever [D5]
+            try {
+                result.fail(error);
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
     }
 
     private void onCompletion(NGridNode node, @Nullable Object value, @Nullable Throwable error) {

@@ -5,13 +5,14 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.TaskTimer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -37,24 +38,13 @@ final class CurrentNode implements AutoCloseable {
     private final AtomicLong tickets = new AtomicLong();
     private final Set<OpenObject<?>> opened =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-    private final ScheduledThreadPoolExecutor timer;
+    private final TaskTimer timer = new TaskTimer("ngrid-services-timer");
     private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
     private final Workers<CallTarget> workers = new Workers<>();
     private final CodecRegistry codecs = new CodecRegistry();
     private volatile @Nullable NGridNode node;
     private volatile long operationTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
     private volatile boolean closed;
-
-    CurrentNode() {
-        timer = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "ngrid-services-timer");
-            thread.setDaemon(true);
-            thread.setContextClassLoader(null);
-            return thread;
-        });
-        timer.setRemoveOnCancelPolicy(true);
-        timer.prestartCoreThread(); // or it would inherit the context of the first caller that waits
-    }
 
     /** The {@code operation.timeout} of the most recent node. */
     long operationTimeoutNanos() {
@@ -178,8 +168,8 @@ final class CurrentNode implements AutoCloseable {
             long remaining = call.deadlineNanos() - System.nanoTime();
             full = deferred.size() >= MAX_DEFERRED;
             if (ready == null && !closed && remaining > 0 && !full) {
+                call.setTimeoutTask(timer.schedule(remaining, () -> expire(call))); // first, because it can fail
                 deferred.put(call.ticket(), call);
-                call.setTimeoutTask(timer.schedule(() -> expire(call), remaining, TimeUnit.NANOSECONDS));
                 return;
             }
         } finally {
@@ -196,6 +186,7 @@ final class CurrentNode implements AutoCloseable {
     }
 
     private void expire(AsyncCall call) {
+        Runnable fail = () -> failDeferred(call); // created first, because the timer cannot repeat the removal [D5]
         lock.lock();
         try {
             if (deferred.remove(call.ticket()) == null) {
@@ -204,7 +195,7 @@ final class CurrentNode implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        failDeferred(call);
+        OutOfMemory.retry(fail);
     }
 
     /** Fails the call on a callback thread, so that callbacks block neither the timer nor the stop of this bundle. */
@@ -236,7 +227,7 @@ final class CurrentNode implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        timer.shutdownNow();
+        timer.close();
         remaining.values().forEach(this::failDeferred);
         callbacks.close();
     }

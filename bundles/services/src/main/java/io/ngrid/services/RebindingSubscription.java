@@ -7,6 +7,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.callback.OutOfMemory;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -59,22 +60,32 @@ final class RebindingSubscription implements MapSubscription {
         NGridNode last = first;
         try {
             while (!closed) {
-                NGridNode next = nodes.await(last, System.nanoTime() + FOREVER.toNanos());
                 try {
-                    resume(next);
-                    last = next;
-                } catch (RuntimeException e) {
-                    LOG.warn(
-                            "map={} state=listener_waits reason=\"{}\"; retrying",
-                            map.name(),
-                            Printable.message(e.getMessage()));
-                    Thread.sleep(RETRY_DELAY_MILLIS);
+                    last = moveToNextNode(last);
+                } catch (Error e) { // even waiting allocates
+                    OutOfMemory.backOff(e);
                 }
             }
         } catch (NodeClosedException | InterruptedException e) {
             LOG.debug("the listener of map {} has ended", map.name());
         } finally {
             current.close();
+        }
+    }
+
+    /** Returns the node that the listener is attached to afterwards. */
+    private NGridNode moveToNextNode(NGridNode last) throws InterruptedException {
+        NGridNode next = nodes.await(last, System.nanoTime() + FOREVER.toNanos());
+        try {
+            resume(next);
+            return next;
+        } catch (RuntimeException e) {
+            LOG.warn(
+                    "map={} state=listener_waits reason=\"{}\"; retrying",
+                    map.name(),
+                    Printable.message(e.getMessage()));
+            Thread.sleep(RETRY_DELAY_MILLIS);
+            return last;
         }
     }
 

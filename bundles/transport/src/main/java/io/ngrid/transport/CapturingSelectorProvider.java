@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.Pipe;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -24,6 +25,17 @@ final class CapturingSelectorProvider extends SelectorProvider {
         Selector selector = current;
         if (selector != null) {
             selector.wakeup();
+        }
+    }
+
+    /** Closes the selector and all channels that are registered with it. May be repeated. */
+    void closeAll() throws IOException {
+        Selector selector = current;
+        if (selector != null && selector.isOpen()) {
+            for (SelectionKey key : selector.keys()) {
+                key.channel().close();
+            }
+            selector.close();
         }
     }
 

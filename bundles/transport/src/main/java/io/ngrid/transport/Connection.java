@@ -437,6 +437,9 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (mesh.reportIfOutOfMemory(cause)) {
+            close("out of memory");
+        }
         if (stage == Stage.CLOSED) {
             return;
         }

@@ -2,6 +2,7 @@ package io.ngrid.transport;
 
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
@@ -50,10 +51,19 @@ final class GuardedListener implements TransportListener {
         guarded(() -> listener.refused(refusal));
     }
 
-    private static void guarded(Runnable call) {
+    @Override
+    public void outOfMemory(Error error) {
+        listener.outOfMemory(error);
+    }
+
+    private void guarded(Runnable call) {
         try {
             call.run();
         } catch (RuntimeException | Error e) {
+            if (e instanceof Error error && OutOfMemory.caused(error)) {
+                outOfMemory(error);
+                return;
+            }
             LOG.error("the transport's listener failed; it must not throw", e);
         }
     }

@@ -44,7 +44,7 @@ final class HostResolver {
             InetAddress address =
                     literal == null ? InetAddress.getByName(host) : InetAddress.getByAddress(host, literal);
             found.complete(new InetSocketAddress(address, port));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException | OutOfMemoryError e) {
             found.completeExceptionally(e);
         }
     }

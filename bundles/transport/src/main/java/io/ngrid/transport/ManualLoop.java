@@ -3,6 +3,7 @@ package io.ngrid.transport;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.ngrid.spi.transport.Transport;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -54,6 +55,14 @@ final class ManualLoop implements Transport.IoLoop {
         while (!done.getAsBoolean()) {
             run(STEP_NANOS);
         }
+    }
+
+    /** Closes all sockets without Netty, whose shutdown could wait forever for a task that it has lost. */
+    void abort() throws IOException {
+        synchronized (this) {
+            terminated = true;
+        }
+        selector.closeAll();
     }
 
     void shutdown() {

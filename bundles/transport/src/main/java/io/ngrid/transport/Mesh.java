@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
@@ -371,6 +372,15 @@ final class Mesh {
             }
             dialers.learn(info);
         }
+    }
+
+    /** Reports a failure if it is a lack of memory, and returns whether it is [D5]. Thread-safe. */
+    boolean reportIfOutOfMemory(Throwable failure) {
+        if (failure instanceof Error error && OutOfMemory.caused(error)) {
+            listener.outOfMemory(error);
+            return true;
+        }
+        return false;
     }
 
     void refused(String source, Refusal refusal) {

@@ -31,6 +31,7 @@ import io.ngrid.spi.transport.TransportOptions;
 import io.ngrid.transport.tls.NodeTls;
 import io.ngrid.transport.wire.FrameDecoder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -42,6 +43,7 @@ import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -150,16 +152,16 @@ final class NettyTransport implements Transport {
                 local,
                 new SplittableRandom(),
                 listener,
-                dialer -> dial(started, dialer),
+                dialer -> guarded(() -> dial(started, dialer)).run(),
                 peer -> dialBulk(started, peer));
         mesh = created;
-        loop.execute(() -> {
+        loop.execute(guarded(() -> {
             created.start();
             checkLoopbackHost(address.getAddress());
             bound.channel().config().setAutoRead(true);
-        });
+        }));
         loop.scheduleWithFixedDelay(
-                () -> guardedTick(created), timing.tickNanos(), timing.tickNanos(), TimeUnit.NANOSECONDS);
+                guarded(created::tick), timing.tickNanos(), timing.tickNanos(), TimeUnit.NANOSECONDS);
         if (tls != null) {
             scheduleReload(tls, created, started);
         }
@@ -184,13 +186,13 @@ final class NettyTransport implements Transport {
         };
         started.loop()
                 .scheduleWithFixedDelay(
-                        () -> {
+                        guarded(() -> {
                             try {
                                 started.workers().execute(reload);
-                            } catch (RejectedExecutionException e) { // would cancel all later checks
+                            } catch (RejectedExecutionException e) {
                                 LOG.debug("the check of the TLS files is skipped", e);
                             }
-                        },
+                        }),
                         timing.certificateNanos(),
                         timing.certificateNanos(),
                         TimeUnit.NANOSECONDS);
@@ -236,6 +238,9 @@ final class NettyTransport implements Transport {
     private final class AcceptFailures extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (reportIfOutOfMemory(cause)) { // Netty closes the port after an error
+                return;
+            }
             shortages.warn("accept a connection", cause, FILE_LIMIT);
             ChannelConfig server = context.channel().config();
             server.setAutoRead(false);
@@ -245,21 +250,30 @@ final class NettyTransport implements Transport {
     }
 
     private void dial(Running run, Dialer dialer) {
-        run.lookup()
-                .resolve(dialer.host(), dialer.port())
-                .whenComplete((address, failure) -> run.loop().execute(() -> {
-                    if (failure == null) {
-                        connect(run, address, new PipelineInitializer(dialer, null), dialer::ended);
-                    } else {
-                        if (failure instanceof UnknownHostException && hasDescriptors()) {
-                            reportHostProblem(
-                                    dialer.address(),
-                                    "the host name %s cannot be resolved; correct peers or the DNS entry"
-                                            .formatted(dialer.host()));
-                        }
-                        dialer.ended();
-                    }
-                }));
+        resolve(run, dialer.host(), dialer.port(), (address, failure) -> {
+            if (failure == null) {
+                connect(run, address, new PipelineInitializer(dialer, null), dialer::ended);
+            } else {
+                if (failure instanceof UnknownHostException && hasDescriptors()) {
+                    reportHostProblem(
+                            dialer.address(),
+                            "the host name %s cannot be resolved; correct peers or the DNS entry"
+                                    .formatted(dialer.host()));
+                }
+                dialer.ended();
+            }
+        });
+    }
+
+    /** Looks a host up, and continues on the I/O thread. */
+    private void resolve(Running run, String host, int port, BiConsumer<InetSocketAddress, @Nullable Throwable> next) {
+        var unused = run.lookup().resolve(host, port).whenComplete((address, failure) -> {
+            try {
+                run.loop().execute(guarded(() -> next.accept(address, failure)));
+            } catch (Error e) { // the future would swallow it
+                reportIfOutOfMemory(e);
+            }
+        });
     }
 
     /** Without a file descriptor, the resolver reports every name as unknown. */
@@ -306,15 +320,13 @@ final class NettyTransport implements Transport {
                 current.bulkFailed(peer);
             }
         };
-        run.lookup()
-                .resolve(host, port)
-                .whenComplete((address, failure) -> run.loop().execute(() -> {
-                    if (failure == null) {
-                        connect(run, address, new PipelineInitializer(null, peer), failed);
-                    } else {
-                        failed.run();
-                    }
-                }));
+        resolve(run, host, port, (address, failure) -> {
+            if (failure == null) {
+                connect(run, address, new PipelineInitializer(null, peer), failed);
+            } else {
+                failed.run();
+            }
+        });
     }
 
     private void connect(Running run, InetSocketAddress address, PipelineInitializer initializer, Runnable failed) {
@@ -384,13 +396,22 @@ final class NettyTransport implements Transport {
         }
     }
 
-    @SuppressWarnings("CatchAndPrintStackTrace")
-    private static void guardedTick(Mesh mesh) {
-        try {
-            mesh.tick();
-        } catch (RuntimeException e) { // a periodic task that throws is never run again [H21]
-            LOG.error("the transport's tick failed", e);
-        }
+    /** Netty only logs what a task throws, and never runs a periodic one again [H21]. */
+    private Runnable guarded(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                if (!reportIfOutOfMemory(e)) {
+                    LOG.error("a task of the transport failed", e);
+                }
+            }
+        };
+    }
+
+    private boolean reportIfOutOfMemory(Throwable failure) {
+        Mesh current = mesh;
+        return current != null && current.reportIfOutOfMemory(failure);
     }
 
     @Override
@@ -469,7 +490,40 @@ final class NettyTransport implements Transport {
     private synchronized void onLoop(Consumer<Mesh> action) {
         Mesh current = mesh;
         if (running != null && current != null && !closed) {
-            running.loop().execute(() -> action.accept(current));
+            running.loop().execute(guarded(() -> action.accept(current)));
+        }
+    }
+
+    @Override
+    public void abort() {
+        ManualLoop manual = manualLoop;
+        if (manual == null) {
+            close();
+            return;
+        }
+        Running run;
+        synchronized (this) {
+            run = running;
+            closed = true;
+        }
+        Mesh current = mesh;
+        mesh = null; // if closing it fails, the next call skips that
+        try {
+            if (current != null) { // releases the buffers
+                current.close();
+                manual.run(0);
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("a half-changed connection failed to close", e);
+        }
+        try {
+            manual.abort();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the transport of " + options.node() + " cannot close its sockets", e);
+        }
+        if (run != null) {
+            run.lookup().close();
+            run.workers().close();
         }
     }
 

@@ -71,6 +71,14 @@ final class OutboundQueue {
     }
 
     private void drain() {
+        try {
+            writeQueued();
+        } catch (Error e) { // Netty would only log it, and continue after the lost frame
+            channel.pipeline().fireExceptionCaught(e);
+        }
+    }
+
+    private void writeQueued() {
         draining.set(false); // before reading the queue, so that a later offer schedules another drain
         ByteBuf frame = queue.poll();
         if (frame == null) {
@@ -90,6 +98,8 @@ final class OutboundQueue {
         queuedBytes.addAndGet(-bytes);
         if (future.isSuccess()) {
             traffic.sent(bytes);
+        } else if (future.cause() instanceof Error) {
+            channel.pipeline().fireExceptionCaught(future.cause());
         }
     }
 

@@ -150,6 +150,7 @@ final class Endpoint implements Transport {
         if (end == null || !isAlive()) {
             return false;
         }
+        lanes.allocate();
         network.observer.sent(asPeer().member(), to, message);
         network.fetchDelayer.sent(node(), to, message);
         return network.dropped.test(message) || end.send(message, lanes.now());

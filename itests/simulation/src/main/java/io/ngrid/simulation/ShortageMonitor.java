@@ -1,6 +1,7 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.view.NodeStatus;
@@ -16,6 +17,9 @@ final class ShortageMonitor {
 
     /** Called when a lane or a start fails. Returns whether the cause is a shortage that the node may retry. */
     boolean explains(SimulatedNode node, Throwable failure) {
+        if (OutOfMemory.caused(failure)) {
+            return true;
+        }
         if (Shortage.of(failure) != null) {
             monitor.require(
                     namesShortage(String.valueOf(failure.getMessage())),
@@ -38,14 +42,18 @@ final class ShortageMonitor {
                 status.state() != NodeState.DEGRADED || !namesShortage(status.reason()),
                 "[D3]",
                 () -> node + " is degraded by a shortage: " + status.reason());
-        // A leak in each attempt to reopen would make a shortage of descriptors permanent.
+        // A leak in each attempt to reopen would make a shortage of descriptors permanent. After an
+        // OutOfMemoryError, the garbage collector closes a file that was being opened.
         monitor.require(
-                !node.isSuspended() || node.disk().openDescriptors() == 0,
+                !node.isSuspended()
+                        || node.failedAllocations() > 0
+                        || node.disk().openDescriptors() == 0,
                 "[D3]",
                 () -> node + " is suspended with " + node.disk().openDescriptors() + " open files: " + status.reason());
     }
 
     private static boolean namesShortage(String message) {
-        return Arrays.stream(Shortage.values()).anyMatch(shortage -> message.contains(shortage.text()));
+        return message.contains("OutOfMemoryError")
+                || Arrays.stream(Shortage.values()).anyMatch(shortage -> message.contains(shortage.text()));
     }
 }

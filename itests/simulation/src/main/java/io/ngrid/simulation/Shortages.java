@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects shortages of space, descriptors and memory, from before the first start until the faults end. Checks that nodes report
@@ -33,6 +34,11 @@ final class Shortages {
     /** Separates the random stream from those of the other faults. */
     private static final long STREAM = 0x688e8L << 32;
 
+    private static final long HEAP_STREAM = 0x4ea9L << 32;
+
+    /** The mutants rely on the traces of the seeds up to this one. */
+    private static final long LAST_SEED_WITH_SOUND_HEAP = 1_000;
+
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final long STEP_NANOS = 100 * MILLI;
@@ -46,6 +52,7 @@ final class Shortages {
     private final SimulatedCluster cluster;
     private final BooleanSupplier suspended;
     private final SplittableRandom random;
+    private final @Nullable SplittableRandom heap;
     private final Set<SimulatedNode> affected = new HashSet<>();
     private int count;
     private boolean stopped;
@@ -55,6 +62,7 @@ final class Shortages {
         this.cluster = cluster;
         this.suspended = suspended;
         this.random = new SplittableRandom(seed ^ STREAM);
+        this.heap = seed > LAST_SEED_WITH_SOUND_HEAP ? new SplittableRandom(seed ^ HEAP_STREAM) : null;
     }
 
     void start() {
@@ -62,6 +70,23 @@ final class Shortages {
             long meanNanos = random.nextLong(SECOND / 2, 6 * SECOND);
             later(random.nextLong(random.nextBoolean() ? SECOND : 5 * SECOND), () -> next(meanNanos));
         }
+        if (heap != null && heap.nextInt(100) < PERCENT_OF_RUNS) {
+            planOutOfMemory(heap, heap.nextLong(SECOND / 2, 4 * SECOND));
+        }
+    }
+
+    /** The application exhausts the heap of a node, once or repeatedly [D5]. */
+    private void planOutOfMemory(SplittableRandom choices, long meanNanos) {
+        later(choices.nextLong(2 * meanNanos), () -> {
+            SimulatedNode node =
+                    cluster.nodes().get(choices.nextInt(cluster.nodes().size()));
+            if (!suspended.getAsBoolean()) {
+                count++;
+                cluster.trace().note("heap of " + node + " is about to be full");
+                node.planOutOfMemory(1 + choices.nextInt(200), 1 + choices.nextInt(choices.nextBoolean() ? 1 : 8));
+            }
+            planOutOfMemory(choices, meanNanos);
+        });
     }
 
     int count() {
@@ -161,6 +186,7 @@ final class Shortages {
     void stop() {
         stopped = true;
         cluster.nodes().forEach(this::lift);
+        cluster.nodes().forEach(node -> node.planOutOfMemory(1, 0));
     }
 
     /** After all faults: waits until every suspended node has resumed. Nothing restarts it meanwhile. */

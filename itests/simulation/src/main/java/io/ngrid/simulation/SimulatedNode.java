@@ -526,6 +526,18 @@ final class SimulatedNode {
     }
 
     /** Whether the node has closed its files until a shortage ends [D3]. */
+    /** See {@link VirtualLanes#planOutOfMemory}. The plan ends with the process. */
+    void planOutOfMemory(int nth, int count) {
+        if (lanes != null) {
+            lanes.planOutOfMemory(nth, count);
+        }
+    }
+
+    /** How often the current process has run out of memory. */
+    int failedAllocations() {
+        return lanes == null ? 0 : lanes.failedAllocations();
+    }
+
     boolean isSuspended() {
         NodeStatus status = status();
         return status != null && status.reason().startsWith("waiting for resources");
@@ -566,6 +578,7 @@ final class SimulatedNode {
                 crash(lossAtCrash);
                 throw new SimulatedDisk.PowerCut();
             }
+            nodeLanes.allocate();
         }
 
         @Override

@@ -2,12 +2,14 @@ package io.ngrid.simulation;
 
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
+import io.ngrid.spi.callback.OutOfMemory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lanes of one incarnation of a node, on virtual time and the node's clock. A turn executes at a single instant,
@@ -25,6 +27,13 @@ final class VirtualLanes implements Lanes {
     private long busyNanos;
     private boolean crashed;
     private boolean paused;
+
+    /** The lane whose turn is running. */
+    private @Nullable VirtualLane current;
+
+    private int allocationsUntilFailure;
+    private int failingAllocations;
+    private int failedAllocations;
 
     /**
      * @param maxWakeNanos maximum wake-up latency of a lane
@@ -63,6 +72,35 @@ final class VirtualLanes implements Lanes {
     /** Whether any lane is still in a turn. */
     boolean isBusy() {
         return lanes.stream().anyMatch(lane -> lane.readyAt > time.now());
+    }
+
+    /**
+     * Plans {@link OutOfMemoryError}s [D5]. Disk operations, sends and tasks for other lanes stand for all allocations.
+     *
+     * @param nth the first allocation that fails, counted from 1
+     * @param count how many consecutive ones fail
+     */
+    void planOutOfMemory(int nth, int count) {
+        allocationsUntilFailure = nth - 1;
+        failingAllocations = count;
+    }
+
+    int failedAllocations() {
+        return failedAllocations;
+    }
+
+    /** Only a lane's turn fails, and never the callers' code, which runs on the completion lane. */
+    void allocate() {
+        if (failingAllocations == 0 || current == null || current.role.equals("completion")) {
+            return;
+        }
+        if (allocationsUntilFailure > 0) {
+            allocationsUntilFailure--;
+        } else {
+            failingAllocations--;
+            failedAllocations++;
+            throw new OutOfMemoryError("planned");
+        }
     }
 
     /** Extends the current turn. */
@@ -108,6 +146,9 @@ final class VirtualLanes implements Lanes {
         public boolean execute(Runnable task) {
             if (stopped || crashed) {
                 return false;
+            }
+            if (current != this) { // callers may also run on the event loop
+                allocate();
             }
             if (busyNanos == 0) {
                 tasks.add(task);
@@ -159,6 +200,16 @@ final class VirtualLanes implements Lanes {
         }
 
         private long turn() {
+            VirtualLane outer = current;
+            current = this;
+            try {
+                return runTasksAndTick();
+            } finally {
+                current = outer;
+            }
+        }
+
+        private long runTasksAndTick() {
             int count = tasks.size();
             for (int i = 0; i < count && !crashed; i++) {
                 try {
@@ -180,6 +231,11 @@ final class VirtualLanes implements Lanes {
                 failures.accept(role, e);
                 try {
                     failed.accept(e);
+                } catch (OutOfMemoryError again) { // as on a real lane: first the original failure, then this one
+                    fail(e);
+                    if (!OutOfMemory.caused(e)) {
+                        fail(again);
+                    }
                 } catch (SimulatedDisk.PowerCut cut) {
                     // The handler of a shortage closes files, so a planned power cut can hit it. The node has crashed
                     // by now.

@@ -46,7 +46,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** H20: a failure on a lane degrades the node, and no call is left hanging. */
+/** H20: a failure on a lane degrades the node, unless it is a lack of memory, and no call is left hanging. */
 class ApplyErrorTest {
     private static final Duration TIMEOUT = Timeouts.HANG;
 
@@ -73,23 +73,23 @@ class ApplyErrorTest {
                 nodes.all().stream().filter(node -> node != leader).toList();
         queue(leader).put("a");
 
-        nodes.faults(leader).bodiesOutOfMemory = true;
+        nodes.faults(leader).bodiesFail = true;
         CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
         CompletableFuture<Boolean> onFollower = queue(others.get(0)).offerAsync("c");
 
         await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
-        assertThat(leader.reason()).contains("OutOfMemoryError");
+        assertThat(leader.reason()).contains("StackOverflowError");
         assertThat(onFollower.get()).isTrue();
         nodes.expireCalls(leader);
         assertThatThrownBy(() -> onLeader.get())
                 .as("it was in the log")
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
-                .hasMessageContaining("OutOfMemoryError");
+                .hasMessageContaining("StackOverflowError");
         assertThat(queue(others.get(1)).pollBatch(10)).contains("a", "c").doesNotHaveDuplicates();
         assertThatThrownBy(() -> queue(leader).offer("d"))
                 .isExactlyInstanceOf(NotExecutedException.class)
                 .hasMessageContaining(leader.id() + " is out of service: ")
-                .hasMessageContaining("OutOfMemoryError");
+                .hasMessageContaining("StackOverflowError");
         assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(TIMEOUT);
     }
 
@@ -102,18 +102,37 @@ class ApplyErrorTest {
                 nodes.all().stream().filter(node -> node != leader).findFirst().orElseThrow();
         queue(leader).put("a");
 
-        nodes.faults(leader).logOutOfMemory = true;
+        nodes.faults(leader).logFails = true;
         CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
 
         await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
-        assertThat(leader.reason()).contains("OutOfMemoryError");
+        assertThat(leader.reason()).contains("StackOverflowError");
         nodes.expireCalls(leader);
         assertThatThrownBy(() -> onLeader.get())
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
-                .hasMessageContaining("OutOfMemoryError");
+                .hasMessageContaining("StackOverflowError");
         assertThat(queue(other).offerAsync("c").get()).isTrue();
         assertThat(queue(other).pollBatch(10)).containsExactly("a", "c");
         assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(TIMEOUT);
+    }
+
+    /** The node replaces its transport, so it must listen on its port and reach its peers again. */
+    @Test
+    void D5_leaderThatRunsOutOfMemoryInApplyRejoinsAndExecutesItsCallOnce() throws Exception {
+        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
+            NGridNode leader = leaderOf(nodes);
+            queue(leader).put("a");
+            nodes.faults(leader).error = new OutOfMemoryError("planned");
+            nodes.faults(leader).bodiesFail = true;
+            CompletableFuture<Boolean> offer = queue(leader).offerAsync("b");
+
+            await().atMost(TIMEOUT).until(() -> leader.reason().contains("out of memory"));
+            assertThat(leader.state()).isNotEqualTo(NodeState.DEGRADED);
+            nodes.faults(leader).bodiesFail = false;
+
+            assertThat(offer.get()).isTrue();
+            assertThat(queue(leader).pollBatch(10)).containsExactly("a", "b");
+        }
     }
 
     private NGridConfig singleNodeConfig() {

@@ -24,15 +24,16 @@ import java.util.random.RandomGenerator;
 /**
  * Wraps the real storage and injects memory faults. While {@link #flipsBits} is set, one bit is flipped in every entry
  * that contains the word {@code rot} when it is read from the log. Two other flags make storing an element body, or
- * appending to the log, throw an {@link OutOfMemoryError}.
+ * appending to the log, throw {@link #error}.
  */
 final class FaultyStorageFactory implements StorageFactory {
     private static final byte[] MARKER = "rot".getBytes(StandardCharsets.US_ASCII);
 
     private final StorageFactory real = new NqueueStorageFactory();
     volatile boolean flipsBits;
-    volatile boolean bodiesOutOfMemory;
-    volatile boolean logOutOfMemory;
+    volatile boolean bodiesFail;
+    volatile boolean logFails;
+    volatile Error error = new StackOverflowError("planned");
 
     /** If set, the next status update fails once with a shortage, so that the node reopens its group [D3]. */
     volatile boolean shortageOnce;
@@ -54,13 +55,11 @@ final class FaultyStorageFactory implements StorageFactory {
 
     private <T> T wrap(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
-            if (bodiesOutOfMemory
-                            && target instanceof Bodies
-                            && method.getName().equals("put")
-                    || logOutOfMemory
+            if (bodiesFail && target instanceof Bodies && method.getName().equals("put")
+                    || logFails
                             && target instanceof ChangeLog
                             && method.getName().equals("append")) {
-                throw new OutOfMemoryError("planned");
+                throw error;
             }
             if (shortageOnce && target instanceof Group && method.getName().equals("diskBytes")) {
                 shortageOnce = false;

@@ -1,11 +1,13 @@
 package io.ngrid.spi.callback;
 
 import io.ngrid.api.OverloadedException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +83,7 @@ public final class CallbackExecutor implements AutoCloseable {
     CallbackExecutor(String name, long sampleNanos) {
         this.name = name;
         this.sampleNanos = sampleNanos;
-        this.watchdog = Threads.daemon(name + "-watchdog", this::watch);
+        this.watchdog = Threads.repeating(name + "-watchdog", this::watch);
         watchdog.start();
     }
 
@@ -249,13 +251,12 @@ public final class CallbackExecutor implements AutoCloseable {
 
     private void isolate(long caller) {
         lastIsolationSample = sample;
-        for (int i = shared.tasks.size(); i > 0; i--) {
-            Task task = shared.tasks.remove();
+        for (Iterator<Task> tasks = shared.tasks.iterator(); tasks.hasNext(); ) {
+            Task task = tasks.next();
             if (task.caller == caller) {
+                LockSupport.unpark(isolated.add(task)); // first, because it can run out of memory
+                tasks.remove();
                 shared.bytes -= task.bytes;
-                LockSupport.unpark(isolated.add(task));
-            } else {
-                shared.tasks.add(task);
             }
         }
         updateCongestion();
@@ -270,8 +271,10 @@ public final class CallbackExecutor implements AutoCloseable {
     }
 
     private final class TaskQueue {
-        final ArrayDeque<Task> tasks = new ArrayDeque<>();
-        final List<Runner> runners = new ArrayList<>();
+        @SuppressWarnings("JdkObsolete") // an ArrayDeque loses its elements if it cannot grow [D5]
+        final Queue<Task> tasks = new LinkedList<>();
+
+        final List<Runner> runners = new ArrayList<>(MAX_THREADS + 1); // never grows after a start
 
         /** The only runner that takes tasks. The others were replaced and are still in their last task. */
         @Nullable
@@ -300,11 +303,11 @@ public final class CallbackExecutor implements AutoCloseable {
         /** Returns the thread to unpark, if any. */
         @Nullable
         Thread add(Task task) {
-            tasks.add(task);
-            bytes += task.bytes;
             if (this == isolated) {
                 isolatedCallers.merge(task.caller, 1, Integer::sum);
             }
+            tasks.add(task); // the last allocation, so that a call that fails can be repeated [D5]
+            bytes += task.bytes;
             updateCongestion();
             return tasks.size() > 1 ? null : active == null ? watchdog : active;
         }
@@ -391,6 +394,17 @@ public final class CallbackExecutor implements AutoCloseable {
 
         @Override
         public void run() {
+            while (true) {
+                try {
+                    runTasks();
+                    return;
+                } catch (Error e) {
+                    OutOfMemory.backOff(e);
+                }
+            }
+        }
+
+        private void runTasks() {
             while (advance()) {
                 Thread.interrupted();
                 setContextClassLoader(loader);

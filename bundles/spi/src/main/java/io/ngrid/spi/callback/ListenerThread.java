@@ -50,19 +50,24 @@ public final class ListenerThread implements AutoCloseable {
         this.type = listener.getClass();
         this.deliver = deliver;
         this.cleanUp = cleanUp;
-        this.thread = Threads.daemon(owner.name() + "-" + source, this::run);
+        this.thread = Threads.repeating(owner.name() + "-" + source, this::run);
         this.description = "thread=" + thread.getName() + " listener=" + type.getName();
     }
 
     /** Starts the thread, unless its owner is closed. */
     public void start() {
+        try {
+            startOrKeep();
+        } catch (OutOfMemoryError e) {
+            close(); // otherwise its source would buffer events for a thread that never runs
+            throw e;
+        }
+    }
+
+    /** Like {@link #start}, but may be called again after it has thrown an {@link OutOfMemoryError}. */
+    public void startOrKeep() {
         if (owner.add(this)) {
-            try {
-                thread.start();
-            } catch (OutOfMemoryError e) {
-                close(); // otherwise its source would buffer events for a thread that never runs
-                throw e;
-            }
+            thread.start();
         } else {
             close();
         }
@@ -198,6 +203,9 @@ public final class ListenerThread implements AutoCloseable {
             try {
                 deliver.run();
             } catch (Throwable e) {
+                if (OutOfMemory.caused(e)) {
+                    signal(); // its source may not have noticed the failure
+                }
                 log.failure("listener_failed", e, description + ": delivery will be retried");
                 if (!backOff(Duration.ofSeconds(1))) {
                     return;

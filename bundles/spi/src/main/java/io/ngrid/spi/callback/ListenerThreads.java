@@ -25,7 +25,7 @@ public final class ListenerThreads implements AutoCloseable {
      */
     public ListenerThreads(String name) {
         this.name = name;
-        this.watchdog = Threads.daemon(name + "-watchdog", this::watch);
+        this.watchdog = Threads.repeating(name + "-watchdog", this::watch);
         watchdog.start();
     }
 

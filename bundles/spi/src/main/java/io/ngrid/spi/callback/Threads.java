@@ -7,12 +7,21 @@ final class Threads {
     /** How long a close waits for application code, both before and after interrupting it. */
     static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    static {
+        OutOfMemory.load();
+    }
+
     private Threads() {}
 
     static Thread daemon(String name, Runnable body) {
         Thread thread = new Thread(null, body, name, 0, false);
         thread.setDaemon(true);
         return thread;
+    }
+
+    /** A daemon thread whose body starts again if it runs out of memory [D5]. */
+    static Thread repeating(String name, Runnable body) {
+        return daemon(name, () -> OutOfMemory.retry(body));
     }
 
     /** Waits up to {@link #GRACE_NANOS} in total. Skips the current thread and preserves its interrupt flag. */

@@ -106,6 +106,14 @@ public interface Transport extends AutoCloseable {
         reconnect();
     }
 
+    /**
+     * Like {@link #close}, after an {@link OutOfMemoryError} that may have left the transport half changed or half
+     * started. May be repeated if it runs out of memory too.
+     */
+    default void abort() {
+        close();
+    }
+
     /** Closes all connections and the port, and waits until the transport's threads have ended. */
     @Override
     void close();

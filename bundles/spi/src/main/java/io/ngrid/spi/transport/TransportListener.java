@@ -45,4 +45,12 @@ public interface TransportListener {
      * @param refusal the reason
      */
     void refused(Refusal refusal);
+
+    /**
+     * The transport has run out of memory, and may have lost messages or events. It must be
+     * {@linkplain Transport#abort aborted} and replaced [D5]. This method must not allocate.
+     *
+     * @param error the error
+     */
+    default void outOfMemory(Error error) {}
 }

@@ -11,13 +11,17 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedList;
 import java.util.List;
+import java.util.Queue;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +42,10 @@ final class LazyCreation {
     private final Action create;
     final ClassListResolver classes;
     private final long timeoutNanos;
-    private final ArrayDeque<Operation<?, ?>> queued = new ArrayDeque<>();
+
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque loses its elements if it cannot grow [D5]
+    private final Queue<Operation<?, ?>> queued = new LinkedList<>();
+
     private long queuedBytes;
     private boolean proposed;
     private volatile boolean created;
@@ -130,12 +137,41 @@ final class LazyCreation {
                             "not executed: " + MAX_QUEUED + " calls, or " + MAX_QUEUED_BYTES
                                     + " bytes, are already waiting for their queue or map to be created; retry when they have completed"));
         } else if (propose) {
-            withClasses(this::propose);
+            try {
+                withClasses(this::propose);
+            } catch (Error e) {
+                abort(e);
+            }
+        }
+    }
+
+    /** A future swallows the errors of its callbacks. The queued operations, and all later ones, would wait forever [D5]. */
+    private <T> void whenComplete(CompletableFuture<T> call, BiConsumer<T, @Nullable Throwable> callback) {
+        var unused = call.whenComplete((result, error) -> {
+            try {
+                callback.accept(result, error);
+            } catch (Error e) {
+                abort(e);
+            }
+        });
+    }
+
+    private void abort(Error cause) {
+        while (true) {
+            try {
+                fail(() -> Failures.notCreated(
+                        OutOfMemory.caused(cause)
+                                ? new OverloadedException("the JVM is out of memory", cause)
+                                : cause));
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
         }
     }
 
     private void withClasses(Consumer<Action> next) {
-        classes.proposal(timeoutNanos).whenComplete((proposal, error) -> {
+        whenComplete(classes.proposal(timeoutNanos), (proposal, error) -> {
             if (error == null) {
                 next.accept(proposal);
             } else if (error.getCause() instanceof ConfigurationException conflict) {
@@ -150,8 +186,9 @@ final class LazyCreation {
         Consumer<WriteResult> onConflict = response -> onSettingsConflict(requested, response);
         if (create.level() >= FeatureLevel.DELIVERIES) {
             // The feature level determines what may be sent. Any read makes this node learn it.
-            client.read(classes.lookup.sizeQuery(), timeoutNanos)
-                    .whenComplete((read, error) -> write(requested, withoutUnsupportedSettings(requested), onConflict));
+            whenComplete(
+                    client.read(classes.lookup.sizeQuery(), timeoutNanos),
+                    (read, error) -> write(requested, withoutUnsupportedSettings(requested), onConflict));
         } else {
             write(requested, requested, onConflict);
         }
@@ -159,7 +196,7 @@ final class LazyCreation {
 
     /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
     private void write(Action requested, Action proposal, Consumer<WriteResult> onConflict) {
-        client.write(proposal, timeoutNanos).whenComplete((response, error) -> {
+        whenComplete(client.write(proposal, timeoutNanos), (response, error) -> {
             if (error == null
                     && response.result() instanceof Result.Failed failed
                     && failed.reason() == Result.Reason.OTHER_SETTINGS) {
@@ -207,8 +244,9 @@ final class LazyCreation {
 
     private void onSettingsConflict(Action requested, WriteResult response) {
         if (requested instanceof CatalogAction.CreateQueue queue) {
-            client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
-                    .whenComplete((existing, unknown) -> adopt(queue.settings(), response, existing));
+            whenComplete(
+                    client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos),
+                    (existing, unknown) -> adopt(queue.settings(), response, existing));
         } else {
             onResult(response, null);
         }
@@ -273,18 +311,30 @@ final class LazyCreation {
                 }
                 queuedBytes -= next.bytes();
             }
-            next.send(null);
+            sendQueued(next);
+        }
+    }
+
+    private static void sendQueued(Operation<?, ?> operation) {
+        while (true) {
+            try {
+                operation.send(null); // fails only before it has sent anything
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
         }
     }
 
     private void fail(Supplier<RuntimeException> error) {
-        List<Operation<?, ?>> failed;
+        List<Operation<?, ?>> failed = new ArrayList<>();
+        Runnable failAll = () -> failed.forEach(operation -> operation.fail(error.get()));
         synchronized (this) {
-            failed = new ArrayList<>(queued);
+            failed.addAll(queued);
             queued.clear();
             queuedBytes = 0;
             proposed = false;
         }
-        failed.forEach(operation -> operation.fail(error.get()));
+        OutOfMemory.retry(failAll);
     }
 }

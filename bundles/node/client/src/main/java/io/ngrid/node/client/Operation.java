@@ -6,6 +6,7 @@ import io.ngrid.node.client.GridClient.ReadResult;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.OutOfMemory;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -93,15 +94,43 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         if (callbacks != null) {
             client.awaited(call); // its result only wakes the executor, so it can bypass the completion lane
         }
-        call.whenComplete((answer, error) -> {
-            if (error != null) {
-                fail(error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error);
-            } else if (onUnknownName != null && isUnknownName(answer) && detach()) {
-                onUnknownName.run();
-            } else {
-                deliver(answer);
+        while (true) { // it has been sent, so this method must not fail [D5]
+            try {
+                call.whenComplete((answer, error) -> onCompleted(answer, error, onUnknownName));
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
             }
-        });
+        }
+    }
+
+    /** The future that calls this would swallow an error, and the operation would never complete [D5]. */
+    private void onCompleted(R answer, @Nullable Throwable error, @Nullable Runnable onUnknownName) {
+        while (true) {
+            try {
+                if (error != null) {
+                    fail(error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error);
+                } else if (onUnknownName != null && isUnknownName(answer) && detach()) {
+                    onUnknownName.run();
+                } else {
+                    deliver(answer);
+                }
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
+    }
+
+    private void completeWithError(Throwable error) {
+        while (true) {
+            try {
+                completeExceptionally(error);
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
     }
 
     /** Fails it without running application code on a thread of the node. */
@@ -109,7 +138,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         if (callbacks == null || caller == Thread.currentThread().getId()) {
             completeExceptionally(error);
         } else {
-            callbacks.execute(caller, bytes, () -> completeExceptionally(error));
+            callbacks.execute(caller, bytes, () -> completeWithError(error));
         }
     }
 
@@ -145,7 +174,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         try {
             complete(mapping.apply(answer));
         } catch (Throwable e) { // includes Errors from the codec, or the caller would wait forever
-            completeExceptionally(e);
+            completeWithError(e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.spi.callback.OutOfMemory;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -44,21 +45,23 @@ final class CompletionQueue {
         }
         List<Runnable> batch = pending;
         boolean inline = onlyWakes && batch.size() <= MAX_INLINE_WAKES && batchesInFlight.get() == 0;
-        pending = new ArrayList<>();
-        onlyWakes = true;
-        if (inline) {
-            batch.forEach(Runnable::run);
-        } else {
-            batchesInFlight.incrementAndGet();
-            Iterator<Runnable> remaining = batch.iterator();
+        List<Runnable> next = new ArrayList<>();
+        Iterator<Runnable> remaining = batch.iterator();
+        if (!inline) { // before anything changes, so that the batch stays pending if this runs out of memory [D5]
             callback.execute(() -> run(remaining));
+            batchesInFlight.incrementAndGet();
+        }
+        pending = next;
+        onlyWakes = true;
+        while (inline && remaining.hasNext()) {
+            OutOfMemory.retry(remaining.next());
         }
     }
 
     private void run(Iterator<Runnable> batch) {
         try {
             while (batch.hasNext()) {
-                batch.next().run();
+                OutOfMemory.retry(batch.next());
             }
         } finally {
             if (batch.hasNext()) { // a completion threw

@@ -81,8 +81,9 @@ public record GroupBootstrap(
             boolean provisional = isAlone
                     && replay(group.log(), state, GridState::isProvisional).isProvisional();
             boolean drops = dropsProvisional(storage, group.log(), state, latest, isAlone, config);
+            GroupBootstrap recovered = new GroupBootstrap(group, state, applied, configurations, provisional, drops);
             opened = !drops;
-            return new GroupBootstrap(group, state, applied, configurations, provisional, drops);
+            return recovered;
         } finally {
             if (!opened) {
                 group.close();

@@ -10,6 +10,7 @@ import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.group.GroupHost;
 import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.membership.RefillPolicy;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
@@ -19,6 +20,7 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.CorruptionException;
@@ -27,7 +29,6 @@ import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
-import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,9 @@ import org.slf4j.LoggerFactory;
 final class GroupSupervisor implements GroupHost {
     private static final Logger LOG = LoggerFactory.getLogger(GroupSupervisor.class);
 
+    /** After this many attempts that found free heap and still failed, the published state is dropped to make room. */
+    private static final int MAX_ATTEMPTS_WITH_TWO_STATES = 2;
+
     final NodeLifecycle lifecycle = new NodeLifecycle();
     final FormationDriver formation;
     final Suspension suspension;
@@ -49,10 +53,18 @@ final class GroupSupervisor implements GroupHost {
 
     private final NGridConfig config;
     private final NodeContext node;
+    private final MemoryRecovery memory;
+
+    /** Whether {@link #dropClusterNow} was interrupted, and must be repeated. */
+    private boolean dropping;
+
+    /** The attempts to reopen the group after a lack of memory, since a state was last published. */
+    private int attempts;
 
     GroupSupervisor(NodeContext node) {
         this.node = node;
         config = node.config;
+        memory = new MemoryRecovery(node);
         formation = new FormationDriver(config, node, this::adopt);
         suspension = new Suspension(config.nodeId());
         refillPolicy = new RefillPolicy(node.now());
@@ -91,11 +103,11 @@ final class GroupSupervisor implements GroupHost {
     // ---- opening the group
 
     /** Opens the group, if the node belongs to a cluster, and then the transport. The storage must be open. */
-    void start(TransportListener listener, long now) {
+    void start(long now) {
         if (storage().identity().cluster() != null) {
             recover(now);
         }
-        node.openTransport(listener);
+        node.openTransport(new PeerDispatcher(node, this));
         lifecycle.opened();
         startFormation();
     }
@@ -144,6 +156,7 @@ final class GroupSupervisor implements GroupHost {
         node.published.trust(Distrust.REMOVED);
         storage().raise(configuration.level());
         Group store = storage().form(entry, configuration.cluster());
+        memory.opened(store);
         // A node without a cluster accepts any handshake. Nodes that did not form this cluster may belong to another
         // one [M1].
         Connections connections = node.connections;
@@ -159,9 +172,10 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private void openGroup(GroupBootstrap bootstrap, long now) {
+        Group store = bootstrap.group();
+        GuardedLanes lanes = memory.opening(store);
         NodeDependencies dependencies = node.dependencies;
         Member self = node.self();
-        Group store = bootstrap.group();
         node.identity.recovered(bootstrap.provisional());
         ReplicatedGroup group;
         try {
@@ -171,8 +185,7 @@ final class GroupSupervisor implements GroupHost {
                     dependencies.election().create(bootstrap.electionOptions(self, config), dependencies.random(), now),
                     dependencies.replication().create(bootstrap.replicationOptions(self, config), store.log(), now),
                     bootstrap.state(),
-                    node.loop,
-                    dependencies.lanes(),
+                    lanes,
                     config,
                     this,
                     node.link(),
@@ -195,6 +208,7 @@ final class GroupSupervisor implements GroupHost {
 
     private void advance(GridState state, int level) {
         if (node.published.advance(state, level)) {
+            attempts = 0;
             node.identity.applied(state);
             // A reopened group knows nothing of its predecessor's division, which ends when that state is replaced.
             ReplicatedGroup group = node.group();
@@ -217,14 +231,43 @@ final class GroupSupervisor implements GroupHost {
     public void handleFailure(Throwable failure) {
         if (failure instanceof UnfinishedException shortage && lifecycle.isOpen()) {
             suspend(shortage, this::reopen);
+        } else if (OutOfMemory.caused(failure)) {
+            outOfMemory(failure);
         } else {
             degrade(failure);
         }
     }
 
+    /** Replaces everything that may be half changed [D5]. If this runs out of memory too, the lane repeats it. */
+    private void outOfMemory(Throwable failure) {
+        memory.halt(failure);
+        formation.stop();
+        if (lifecycle.isOpen()) {
+            suspension.begin(
+                    "the JVM is out of memory (" + OutOfMemory.message(failure) + "); check the application's memory"
+                            + " use, or raise -Xmx",
+                    dropping ? this::dropClusterNow : this::reopenIfHeapAvailable,
+                    node.now());
+        }
+        memory.discard(this::degrade);
+        if (node.storage() != null) { // otherwise the node is closed
+            node.openTransport(new PeerDispatcher(node, this));
+        }
+    }
+
+    private void reopenIfHeapAvailable() {
+        if (attempts >= MAX_ATTEMPTS_WITH_TWO_STATES) {
+            node.published.release();
+            publishStatus(node.now()); // the previous status refers to the state
+        }
+        OutOfMemory.requireHeap();
+        attempts++;
+        reopen();
+    }
+
     /** Closes the group, and retries the step until it succeeds [D3]. */
     private void suspend(UnfinishedException cause, Runnable step) {
-        suspension.begin(cause, step, node.now());
+        suspension.begin(String.valueOf(cause.getMessage()), step, node.now());
         formation.stop();
         ReplicatedGroup interrupted = node.group();
         node.setGroup(null);
@@ -304,12 +347,14 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private void dropClusterNow() {
+        dropping = true;
         ReplicatedGroup group = node.group();
         if (group != null) {
             group.close();
             node.setGroup(null);
         }
         storage().dropCluster();
+        dropping = false;
         forgetCluster();
         formation.start(null);
         node.reconnect();

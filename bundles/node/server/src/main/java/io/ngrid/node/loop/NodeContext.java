@@ -22,7 +22,6 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.transport.Transport;
-import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.transport.TransportOptions;
 import java.io.IOException;
 import java.util.Objects;
@@ -58,6 +57,11 @@ final class NodeContext implements ProxyLink.Host {
 
     private @Nullable Storage storage;
     private volatile @Nullable Transport transport;
+    private @Nullable PeerDispatcher dispatcher;
+
+    /** Once bound, a port that the operating system has chosen stays the same. */
+    private int port;
+
     private @Nullable ReplicatedGroup group;
     private @Nullable ProxyLink link;
 
@@ -65,6 +69,7 @@ final class NodeContext implements ProxyLink.Host {
         this.config = config;
         this.dependencies = dependencies;
         this.loop = loop;
+        port = config.port();
         configuredPeers = new ConfiguredPeers(config);
         identity = new HandshakeIdentity(dependencies.knownLevel());
         published = new PublishedState(config.nodeId(), notifyListeners);
@@ -95,12 +100,13 @@ final class NodeContext implements ProxyLink.Host {
         link = new ProxyLink(this, connections, callback, storage.identity().start());
     }
 
-    void openTransport(TransportListener listener) {
+    void openTransport(PeerDispatcher listener) {
+        dispatcher = listener;
         TransportOptions options = new TransportOptions(
                 config.cluster(),
                 config.nodeId(),
                 config.host(),
-                config.port(),
+                port,
                 config.peers(),
                 identity::get,
                 config.electionTimeout().toNanos(),
@@ -119,7 +125,31 @@ final class NodeContext implements ProxyLink.Host {
         } catch (IOException e) {
             throw new ConfigurationException(String.valueOf(e.getMessage()), e);
         }
-        status.listening(created.port(), created::failedHandshakes);
+        port = created.port();
+        status.listening(port, created::failedHandshakes);
+    }
+
+    /** Throws the error of a transport that has run out of memory [D5]. */
+    void checkTransport() {
+        if (dispatcher != null) {
+            dispatcher.checkTransport();
+        }
+    }
+
+    /** Closes a transport that may be half changed, and ignores its remaining events [D5]. May be repeated. */
+    void abortTransport() {
+        if (dispatcher != null) {
+            dispatcher.close();
+        }
+        Transport open = transport;
+        if (open != null) {
+            if (loop.canServe()) {
+                loop.serve(null);
+            }
+            status.reconnecting(now());
+            open.abort();
+            transport = null;
+        }
     }
 
     @Override

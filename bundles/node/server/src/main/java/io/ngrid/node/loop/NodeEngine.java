@@ -13,6 +13,7 @@ import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
@@ -94,7 +95,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 long now = node.now();
                 node.openStorage(callback);
                 storageOpened = true;
-                supervisor.start(new PeerDispatcher(node, supervisor), now);
+                supervisor.start(now);
             } catch (Throwable e) { // Errors such as NoClassDefFoundError too, or the caller would wait forever
                 failure = e instanceof RuntimeException unchecked
                         ? unchecked
@@ -189,6 +190,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             return Long.MAX_VALUE;
         }
         try {
+            node.checkTransport();
             long next = turn(now);
             node.transfers.tick(node.group(), now);
             if (!retired && node.transfers.isReadyToClose(node.group())) {
@@ -227,11 +229,13 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 node.upgrades.tick(group, now);
                 node.membership.tick(group, now);
             }
-        } finally { // calls must time out even if the group fails
-            if (proxy.nextTickNanos() - now <= 0) {
-                proxy.tick(now);
+        } catch (RuntimeException | Error e) { // calls must time out even if the group fails
+            if (!OutOfMemory.caused(e)) { // otherwise the proxy must be repaired first [D5]
+                tickIfDue(proxy, now);
             }
+            throw e;
         }
+        tickIfDue(proxy, now);
         for (int i = 0; i < MAX_LOCAL_ROUNDS && (i == 0 || link.hasLocalWork()); i++) {
             link.drain();
             if (group != null) {
@@ -253,6 +257,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             supervisor.publishStatus(now);
         }
         return Math.min(next, node.status.deadlineNanos());
+    }
+
+    private static void tickIfDue(ClientProxy proxy, long now) {
+        if (proxy.nextTickNanos() - now <= 0) {
+            proxy.tick(now);
+        }
     }
 
     // ---- any thread

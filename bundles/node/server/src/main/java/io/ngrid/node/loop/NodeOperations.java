@@ -7,6 +7,7 @@ import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Storage;
@@ -99,12 +100,26 @@ public final class NodeOperations {
                 operation.accept(result);
             } catch (IllegalStateException | NodeClosedException e) {
                 result.completeExceptionally(e);
+            } catch (Error e) {
+                fail(result, e);
+                throw e;
             }
         });
         if (!open) {
             result.completeExceptionally(closed());
         }
         return result;
+    }
+
+    private void fail(CompletableFuture<?> result, Error error) {
+        while (!result.isDone()) {
+            try {
+                result.completeExceptionally(new IllegalStateException(
+                        "node " + self + " failed during the operation; check whether it took effect: " + error));
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
     }
 
     private ReplicatedGroup requireLeader() {

@@ -41,7 +41,7 @@ final class Outbox {
     }
 
     private final Predicate<byte[]> connection;
-    private final Deque<Item> queue = new ArrayDeque<>();
+    private Deque<Item> queue = new ArrayDeque<>();
 
     /** Whether a flush is running, or the last one found the buffer full. */
     private boolean busy;
@@ -116,7 +116,7 @@ final class Outbox {
     }
 
     void clear() {
-        queue.clear();
+        queue = new ArrayDeque<>(); // one that failed to grow cannot be cleared [D5]
         busy = false;
     }
 }

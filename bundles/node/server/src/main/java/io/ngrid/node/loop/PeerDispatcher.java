@@ -18,6 +18,7 @@ import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.TransportListener;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,11 @@ final class PeerDispatcher implements TransportListener {
     private final GroupSupervisor supervisor;
     private final PeerPayloadDecoder decoder;
 
+    /** Set once the transport may have lost an event. Later messages must not be handled without it. */
+    private volatile @Nullable Error outOfMemory;
+
+    private boolean closed;
+
     PeerDispatcher(NodeContext node, GroupSupervisor supervisor) {
         this.node = node;
         this.supervisor = supervisor;
@@ -37,22 +43,22 @@ final class PeerDispatcher implements TransportListener {
 
     @Override
     public void connected(Peer peer) {
-        node.loop.execute(() -> onConnected(peer));
+        dispatch(() -> onConnected(peer));
     }
 
     @Override
     public void disconnected(Member peer) {
-        node.loop.execute(() -> onDisconnected(peer));
+        dispatch(() -> onDisconnected(peer));
     }
 
     @Override
     public void received(Member from, Message message) {
-        node.loop.execute(() -> onMessage(from, message, node.now()));
+        dispatch(() -> onMessage(from, message, node.now()));
     }
 
     @Override
     public void resolved(PeerAddress address, Member member) {
-        node.loop.execute(() -> {
+        dispatch(() -> {
             node.configuredPeers.resolved(address, member);
             supervisor.formation.handle(new FormationEvent.Resolved(address, member));
         });
@@ -60,7 +66,35 @@ final class PeerDispatcher implements TransportListener {
 
     @Override
     public void refused(Refusal refusal) {
-        node.loop.execute(() -> onRefused(refusal));
+        dispatch(() -> onRefused(refusal));
+    }
+
+    @Override
+    public void outOfMemory(Error error) {
+        outOfMemory = error;
+        node.loop.wake();
+    }
+
+    private void dispatch(Runnable event) {
+        node.loop.execute(() -> {
+            if (!closed && outOfMemory == null) {
+                event.run();
+            }
+        });
+    }
+
+    /** Throws the error of a transport that has run out of memory, unless that transport was closed. */
+    void checkTransport() {
+        Error error = outOfMemory;
+        if (error != null && !closed) {
+            throw error;
+        }
+    }
+
+    /** Disconnects all peers, and ignores the remaining events of the transport [D5]. May be repeated. */
+    void close() {
+        closed = true;
+        node.connections.members().forEach(this::onDisconnected);
     }
 
     private void onConnected(Peer peer) {

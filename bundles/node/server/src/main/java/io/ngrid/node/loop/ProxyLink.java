@@ -55,7 +55,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private final CompletionQueue completions;
     private final ClientProxy proxy;
     private final WriteBatcher batches;
-    private final Deque<Runnable> local = new ArrayDeque<>();
+    private Deque<Runnable> local = new ArrayDeque<>();
     private final Map<Member, Outbox> responses = new LinkedHashMap<>();
     private final Outbox requests = new Outbox(this::sendToLeader);
     private @Nullable NodeId leader;
@@ -107,6 +107,17 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
             outOfService = true;
             proxy.outOfService(node.self().node() + " is out of service: " + reason, now);
         }
+    }
+
+    /** Discards all queued messages after the event loop has run out of memory, and repairs the proxy [D5]. */
+    void recover() {
+        local = new ArrayDeque<>(); // one that failed to grow cannot be cleared
+        responses.clear();
+        batches.discard();
+        requests.clear();
+        leader = null;
+        epoch = -1; // the next update notifies the proxy
+        proxy.recover(node.now());
     }
 
     private boolean hasLevel(int level) {

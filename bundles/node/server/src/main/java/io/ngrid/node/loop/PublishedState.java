@@ -21,7 +21,9 @@ final class PublishedState {
         /** Its state differs from that of a majority [R6]. */
         DIVERGED,
         /** No majority agrees on a state [R6]. */
-        DIVIDED
+        DIVIDED,
+        /** The state was dropped, so that it can be loaded again [D5]. */
+        RELEASED
     }
 
     final MapWatch watch;
@@ -30,6 +32,10 @@ final class PublishedState {
     private volatile int level = GridClient.UNKNOWN;
     private volatile @Nullable NodeStatus status;
     private long catalogVersion;
+
+    /** The index of the last published state, even if that was released. */
+    private long index;
+
     private final NavigableMap<Distrust, String> distrust = new ConcurrentSkipListMap<>();
 
     PublishedState(NodeId node, Runnable notifyListeners) {
@@ -39,7 +45,7 @@ final class PublishedState {
 
     /** Notifies map listeners that a group was opened with the given state. */
     void groupOpened(GridState initial) {
-        if (state == null) {
+        if (state == null && index == 0) {
             watch.stateReplaced(initial);
         } else {
             watch.reopened(initial);
@@ -53,19 +59,32 @@ final class PublishedState {
      * @return whether the state was published
      */
     boolean advance(GridState next, int nextLevel) {
-        GridState current = state;
-        if (current != null && next.appliedIndex() < current.appliedIndex()) {
+        if (next.appliedIndex() < index) {
             return false;
         }
+        boolean wasAbsent = state == null;
         state = next;
+        index = next.appliedIndex();
         level = nextLevel;
+        if (wasAbsent) {
+            trust(Distrust.RELEASED);
+        }
         return true;
+    }
+
+    /** Drops the state, because the heap may not hold a second copy. Local reads fail until the replay has reached it. */
+    void release() {
+        distrust(Distrust.RELEASED, "this node is loading its state again after it ran out of memory");
+        watch.release();
+        state = null;
     }
 
     /** Discards the state, and any doubt about it, after the node has dropped its cluster. */
     void reset() {
         state = null;
+        index = 0;
         level = GridClient.UNKNOWN;
+        trust(Distrust.RELEASED);
         trust(Distrust.DIVERGED);
         trust(Distrust.DIVIDED);
     }

@@ -4,7 +4,6 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.Backoff;
-import io.ngrid.spi.storage.UnfinishedException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,9 +32,8 @@ final class Suspension {
     }
 
     /** Schedules a step. If one is already scheduled, only postpones that one. */
-    void begin(UnfinishedException cause, Runnable step, long now) {
-        reason = "waiting for resources: " + Printable.message(cause.getMessage())
-                + ". The node resumes without a restart";
+    void begin(String cause, Runnable step, long now) {
+        reason = "waiting for resources: " + Printable.message(cause) + ". The node resumes without a restart";
         if (retry == null) {
             retry = step;
             if (now - dueNanos > STABLE_NANOS) {

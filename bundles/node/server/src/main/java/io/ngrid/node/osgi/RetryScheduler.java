@@ -1,8 +1,8 @@
 package io.ngrid.node.osgi;
 
 import io.ngrid.spi.Backoff;
+import io.ngrid.spi.callback.TaskTimer;
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -11,30 +11,23 @@ final class RetryScheduler {
     private static final long GRACE_PERIOD_SECONDS = 10;
 
     private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
-    private @Nullable ScheduledThreadPoolExecutor executor;
+    private @Nullable TaskTimer executor;
 
     /** Runs a task after the next backoff delay. */
     void scheduleRetry(Runnable task) {
-        executor().schedule(task, backoff.nextNanos(), TimeUnit.NANOSECONDS);
+        executor().schedule(backoff.nextNanos(), task);
     }
 
     /** Runs a task after allowing enough time for a pending configuration to arrive. */
     void scheduleAfterGracePeriod(Runnable task) {
-        executor().schedule(task, GRACE_PERIOD_SECONDS, TimeUnit.SECONDS);
+        executor().schedule(TimeUnit.SECONDS.toNanos(GRACE_PERIOD_SECONDS), task);
     }
 
-    private ScheduledThreadPoolExecutor executor() {
-        ScheduledThreadPoolExecutor current = executor;
-        if (current == null) {
-            current = new ScheduledThreadPoolExecutor(1, task -> {
-                Thread thread = new Thread(task, "ngrid-attempts");
-                thread.setDaemon(true);
-                return thread;
-            });
-            current.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-            executor = current;
+    private TaskTimer executor() {
+        if (executor == null) {
+            executor = new TaskTimer("ngrid-attempts");
         }
-        return current;
+        return executor;
     }
 
     /** Cancels pending tasks and resets the backoff. Does not interrupt a running task, which may be the caller. */

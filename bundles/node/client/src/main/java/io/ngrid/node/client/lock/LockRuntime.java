@@ -3,11 +3,9 @@ package io.ngrid.node.client.lock;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.callback.TaskTimer;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** What all locks of a node share. Its two threads run no application code, and exist only while they have work. */
@@ -25,10 +23,10 @@ final class LockRuntime {
     /** The clock of {@link LeaseTimer}. Waits and timers use {@link System#nanoTime}. */
     final LongSupplier leaseClock;
 
-    private final ScheduledThreadPoolExecutor sender;
+    private final TaskTimer sender;
 
     /** Separate from the sender, which blocks while the node has too many pending calls. */
-    private final ScheduledThreadPoolExecutor timer;
+    private final TaskTimer timer;
 
     LockRuntime(
             NodeId node,
@@ -42,18 +40,9 @@ final class LockRuntime {
         this.listenerThreads = listenerThreads;
         this.leaseClock = leaseClock;
         this.waiters = new LockWaiters();
-        this.sender = executor("lock-sender");
-        this.timer = executor("lock-timer");
+        this.sender = new TaskTimer("ngrid-" + node + "-lock-sender");
+        this.timer = new TaskTimer("ngrid-" + node + "-lock-timer");
         this.releases = new Releases(client, timeoutNanos, sender);
-    }
-
-    private ScheduledThreadPoolExecutor executor(String name) {
-        ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(1, task -> thread(name, task), (task, closed) -> {});
-        executor.setRemoveOnCancelPolicy(true);
-        executor.setKeepAliveTime(10, TimeUnit.SECONDS);
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
     }
 
     Thread thread(String name, Runnable body) {
@@ -64,20 +53,17 @@ final class LockRuntime {
     }
 
     /** Schedules a task that submits a call. */
-    Future<?> send(long delayNanos, Runnable task) {
-        return sender.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    TaskTimer.Task send(long delayNanos, Runnable task) {
+        return sender.schedule(delayNanos, task);
     }
 
     /** Schedules a task that does not block. */
-    Future<?> after(long delayNanos, Runnable task) {
-        return timer.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    TaskTimer.Task after(long delayNanos, Runnable task) {
+        return timer.schedule(delayNanos, task);
     }
 
     void close() {
-        sender.shutdownNow();
-        timer.shutdownNow();
-        long deadline = Waits.deadline(Waits.SECOND);
-        Waits.until(deadline, nanos -> sender.awaitTermination(nanos, TimeUnit.NANOSECONDS));
-        Waits.until(deadline, nanos -> timer.awaitTermination(nanos, TimeUnit.NANOSECONDS));
+        sender.close();
+        timer.close();
     }
 }

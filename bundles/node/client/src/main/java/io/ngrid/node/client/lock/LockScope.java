@@ -101,14 +101,18 @@ public final class LockScope {
         return List.copyOf(held);
     }
 
-    private synchronized HeldLock adopt(RenewedLock lock) {
+    private synchronized void adopt(RenewedLock lock) {
         if (locksClosed) {
             var unused = lock.release();
             throw closed(lock.name());
         }
-        held.add(lock);
-        lock.start(() -> held.remove(lock));
-        return lock;
+        try {
+            held.add(lock);
+            lock.start(() -> held.remove(lock));
+        } catch (Error e) { // the caller gets no handle, so the lease must expire
+            held.remove(lock);
+            throw e;
+        }
     }
 
     private final class NamedLock implements DistributedLock {
@@ -153,7 +157,10 @@ public final class LockScope {
             }
             CompletableFuture<Boolean> ended = runtime.releases.track(); // a closing node must release a late grant
             try {
-                return Optional.ofNullable(acquisition.run(waitNanos)).map(LockScope.this::adopt);
+                Optional<RenewedLock> granted = Optional.ofNullable(acquisition.run(waitNanos));
+                Optional<HeldLock> result = granted.map(lock -> lock); // nothing may fail once it is renewed
+                granted.ifPresent(LockScope.this::adopt);
+                return result;
             } finally {
                 ended.complete(true);
             }

@@ -1,9 +1,10 @@
 package io.ngrid.node.client.lock;
 
 import io.ngrid.spi.callback.ListenerThread;
-import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.callback.OutOfMemory;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,34 +12,52 @@ import org.slf4j.LoggerFactory;
 final class LossCallback {
     private static final Logger LOG = LoggerFactory.getLogger(LossCallback.class);
 
+    private static final long RETRY_NANOS = Waits.SECOND / 5;
+
+    private final LockRuntime runtime;
     private final String lock;
     private final ListenerThread thread;
     private final CountDownLatch returned = new CountDownLatch(1);
     private boolean cancelled;
+    private boolean started;
 
-    LossCallback(ListenerThreads threads, String lock, Runnable callback) {
+    LossCallback(LockRuntime runtime, String lock, Runnable callback) {
+        this.runtime = runtime;
         this.lock = lock;
-        this.thread = new ListenerThread(threads, "lock-" + lock, callback, () -> call(callback), () -> {});
+        // Created now, because a full heap may be the cause of the loss [D5].
+        ListenerThread.Call once = callback::run;
+        ListenerThread.Call repeated = () -> OutOfMemory.call(once);
+        Supplier<String> consequence = () -> "the lock is lost regardless";
+        this.thread = new ListenerThread(
+                runtime.listenerThreads, "lock-" + lock, callback, () -> call(repeated, consequence), () -> {});
     }
 
-    private void call(Runnable callback) {
+    private void call(ListenerThread.Call callback, Supplier<String> consequence) {
         try {
-            thread.call(callback::run, () -> "the lock is lost regardless");
+            if (returned.getCount() > 0) {
+                thread.call(callback, consequence);
+            }
         } finally {
             returned.countDown();
             thread.close();
         }
     }
 
-    synchronized void start() {
-        if (cancelled) {
-            return;
-        }
-        thread.signal();
+    /** May be repeated. If no thread is available, the timer tries again until one is. */
+    void start() {
         try {
-            thread.start();
+            startThread();
         } catch (OutOfMemoryError e) {
-            LOG.error("event=listener_failed lock={}: cannot start a thread to report its loss", lock, e);
+            runtime.after(RETRY_NANOS, this::startThread);
+            LOG.warn("event=listener_failed lock={}: cannot start a thread to report its loss; retrying", lock, e);
+        }
+    }
+
+    private synchronized void startThread() {
+        if (!cancelled && !started) {
+            thread.signal();
+            thread.startOrKeep();
+            started = true;
         }
     }
 

@@ -7,12 +7,11 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.spi.callback.TaskTimer;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Releases locks in the background, and retries until the cluster answers or the node closes. Thread-safe. */
@@ -20,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class Releases {
     private final GridClient client;
     private final long timeoutNanos;
-    private final ScheduledExecutorService sender;
+    private final TaskTimer sender;
     private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
 
-    Releases(GridClient client, long timeoutNanos, ScheduledExecutorService sender) {
+    Releases(GridClient client, long timeoutNanos, TaskTimer sender) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
         this.sender = sender;
@@ -31,7 +30,12 @@ final class Releases {
 
     Future<?> release(String lock, long token) {
         CompletableFuture<Boolean> done = track();
-        send(new LockAction.Release(lock, token), 0, done);
+        try {
+            send(new LockAction.Release(lock, token), 0, done);
+        } catch (Error e) {
+            done.cancel(false); // a closing node must not wait for it
+            throw e;
+        }
         return done;
     }
 
@@ -65,7 +69,7 @@ final class Releases {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         pending.add(done);
         var unused = done.thenRun(() -> pending.remove(done));
-        if (sender.isShutdown()) {
+        if (sender.isClosed()) {
             done.complete(false);
         }
         return done;
@@ -83,7 +87,7 @@ final class Releases {
                 }
             });
         };
-        var unused = sender.schedule(write, delayNanos, TimeUnit.NANOSECONDS);
+        sender.schedule(delayNanos, write);
     }
 
     private void answered(LockAction action, WriteResult response, CompletableFuture<Boolean> done) {

@@ -5,6 +5,8 @@ import io.ngrid.api.HeldLock;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.TaskTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +29,8 @@ final class RenewedLock implements HeldLock {
     /** Timers stand still while the machine is suspended, so the lease is checked at least this often. */
     private static final long CHECK_NANOS = Waits.SECOND;
 
+    private static final Runnable NOTHING = () -> {};
+
     private final LockRuntime runtime;
     private final String name;
     private final long token;
@@ -36,10 +40,10 @@ final class RenewedLock implements HeldLock {
     // Guarded by this, which is never held during a call or a wait.
     private final LeaseTimer timer;
     private final List<LossCallback> callbacks = new ArrayList<>();
-    private Runnable onEnd = () -> {};
-    private Future<?> renewal = CompletableFuture.completedFuture(true);
+    private Runnable onEnd = NOTHING;
+    private TaskTimer.@Nullable Task renewal;
     private long renewalNanoTime;
-    private Future<?> nextCheck = renewal;
+    private TaskTimer.@Nullable Task nextCheck;
     private boolean lost;
     private boolean released;
 
@@ -52,13 +56,18 @@ final class RenewedLock implements HeldLock {
     }
 
     /**
-     * Starts renewing.
+     * Starts renewing. If this runs out of memory, the lock is not renewed.
      *
-     * @param ended runs once, when the lock is lost or released; must not block
+     * @param ended runs when the lock is lost or released, and again if it runs out of memory; must not block
      */
     synchronized void start(Runnable ended) {
+        try {
+            schedule();
+        } catch (Error e) {
+            cancelTimers();
+            throw e;
+        }
         onEnd = ended;
-        schedule();
     }
 
     private void schedule() {
@@ -68,13 +77,27 @@ final class RenewedLock implements HeldLock {
     }
 
     private void renewAfter(long nanos) {
+        TaskTimer.Task next = runtime.send(nanos, this::renew); // first, so that a failure keeps the old one [D5]
+        cancel(renewal);
+        renewal = next;
         renewalNanoTime = Waits.deadline(nanos);
-        renewal = runtime.send(nanos, this::renew);
     }
 
     private void scheduleCheck(long now) {
-        nextCheck.cancel(false);
-        nextCheck = runtime.after(Math.min(timer.validUntil() - now, CHECK_NANOS), this::check);
+        TaskTimer.Task next = runtime.after(Math.min(timer.validUntil() - now, CHECK_NANOS), this::check);
+        cancel(nextCheck);
+        nextCheck = next;
+    }
+
+    private void cancelTimers() {
+        cancel(renewal);
+        cancel(nextCheck);
+    }
+
+    private static void cancel(TaskTimer.@Nullable Task task) {
+        if (task != null) {
+            task.cancel();
+        }
     }
 
     private void check() {
@@ -94,7 +117,6 @@ final class RenewedLock implements HeldLock {
         long now = runtime.leaseClock.getAsLong();
         boolean delayedBySuspend = now - timer.renewalDue() >= 0 && renewalNanoTime - System.nanoTime() > RETRY_NANOS;
         if (delayedBySuspend) {
-            renewal.cancel(false);
             renewAfter(0);
         }
         scheduleCheck(now);
@@ -115,7 +137,19 @@ final class RenewedLock implements HeldLock {
         }
         var unused = runtime.client
                 .write(new LockAction.Renew(name, token, leaseNanos), remaining)
-                .whenComplete((response, error) -> answered(sentAt, response));
+                .whenComplete((response, error) -> onResponse(sentAt, response));
+    }
+
+    /** The future that calls this would swallow an error, and no further renewal would be sent [D5]. */
+    private void onResponse(long sentAt, @Nullable WriteResult response) {
+        while (true) {
+            try {
+                answered(sentAt, response);
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
     }
 
     /** Runs on a lane. */
@@ -144,26 +178,28 @@ final class RenewedLock implements HeldLock {
 
     /** Stops renewing and starts the loss callbacks. Returns false if the lock had already ended. */
     boolean lose() {
-        List<LossCallback> waiting;
-        Runnable ended;
+        Runnable notify;
         synchronized (this) {
             if (lost || released) {
                 return false;
             }
-            lost = true;
-            ended = end();
-            waiting = List.copyOf(callbacks);
+            List<LossCallback> waiting = List.copyOf(callbacks);
+            Runnable ended = onEnd;
+            notify = () -> {
+                ended.run();
+                waiting.forEach(LossCallback::start);
+            };
+            lost = true; // after the allocations, so that a call that fails can be repeated [D5]
+            end();
         }
-        ended.run();
-        waiting.forEach(LossCallback::start);
+        OutOfMemory.retry(notify);
         return true;
     }
 
     private Runnable end() {
-        renewal.cancel(false);
-        nextCheck.cancel(false);
+        cancelTimers();
         Runnable ended = onEnd;
-        onEnd = () -> {};
+        onEnd = NOTHING;
         return ended;
     }
 
@@ -207,8 +243,7 @@ final class RenewedLock implements HeldLock {
 
     @Override
     public void onLost(Runnable callback) {
-        LossCallback added =
-                new LossCallback(runtime.listenerThreads, name, Objects.requireNonNull(callback, "callback"));
+        LossCallback added = new LossCallback(runtime, name, Objects.requireNonNull(callback, "callback"));
         synchronized (this) {
             if (released) {
                 return;

@@ -6,10 +6,11 @@ import io.ngrid.api.HeldLock;
 import io.ngrid.api.Printable;
 import io.ngrid.api.SingletonRegistration;
 import io.ngrid.spi.callback.ListenerThread.Call;
+import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.OverdueSingleton;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,10 @@ final class SingletonRunner implements SingletonRegistration {
     private final ClusterSingleton singleton;
     private final String description;
     private final Thread thread;
+
+    /** Created in advance, because the instance must also stop while the heap is full [D5]. */
+    private final Call stop;
+
     private @Nullable String loggedFailure;
 
     // Guarded by this.
@@ -49,7 +54,7 @@ final class SingletonRunner implements SingletonRegistration {
     private long graceStart;
 
     /** Interrupts the call that has a grace period; null if no call has one. */
-    private @Nullable Future<?> graceTimer;
+    private TaskTimer.@Nullable Task graceTimer;
 
     private boolean overdue;
 
@@ -75,10 +80,12 @@ final class SingletonRunner implements SingletonRegistration {
         this.singleton = singleton;
         this.description = "node=" + runtime.node + " singleton=" + name + " class="
                 + singleton.getClass().getName();
+        Call stopOnce = singleton::stop;
+        this.stop = () -> OutOfMemory.call(stopOnce);
+        Runnable body = this::run;
         this.thread = runtime.thread("singleton-" + name, () -> {
-            runtime.singletons.add(this);
             try {
-                run();
+                OutOfMemory.retry(body);
             } finally {
                 runtime.singletons.remove(this);
                 terminated.accept(this);
@@ -90,7 +97,10 @@ final class SingletonRunner implements SingletonRegistration {
         thread.start();
     }
 
+    /** Starts again after an {@link OutOfMemoryError}, which it never throws while the instance runs. */
     private void run() {
+        runtime.singletons.add(this);
+        setInterruptible(true);
         long backoff = Waits.SECOND;
         while (!isClosed()) {
             RenewedLock lock = acquire();
@@ -127,30 +137,59 @@ final class SingletonRunner implements SingletonRegistration {
             var unused = lock.release();
             return false;
         }
-        boolean stopped = false;
+        boolean stopped = true; // there is no work before start is called
         try {
-            boolean started = callStart(lock);
+            TaskTimer.Task warning =
+                    runtime.after(BLOCKED_NANOS, () -> logBlocked("start has not returned after 5 s", stack()));
+            boolean started = callStart(lock, warning);
+            stopped = false;
             setInterruptible(false);
             if (started) {
-                LOG.info("event=singleton_started {} token={}", description, lock.token());
-                Waits.until(Waits.deadline(Waits.FOREVER), nanos -> awaitEnd());
+                awaitEnd(lock);
             }
             beginStop();
-            stopped = call("stop", singleton::stop);
+            stopped = call(stop, false);
             return started;
         } finally {
             finishStop();
-            if (stopped) {
-                LOG.info("event=singleton_stopped {} token={}", description, lock.token());
-                var unused = lock.release();
-            } else {
-                lock.lose();
-                LOG.warn(
-                        "event=lock_not_released {}: stop failed, so its work may still be running; another instance"
-                                + " starts when the lease expires",
-                        description);
-            }
+            giveUp(lock, stopped);
             setInterruptible(true);
+        }
+    }
+
+    private void awaitEnd(RenewedLock lock) {
+        try {
+            LOG.info("event=singleton_started {} token={}", description, lock.token());
+        } catch (Error e) {
+            OutOfMemory.backOff(e); // the instance runs, so stop must be called
+        }
+        while (!hasEnded()) {
+            try {
+                waitForEnd();
+            } catch (InterruptedException | OutOfMemoryError e) {
+                // only the end of the run ends the wait; creating the exception for an interrupt can fail
+            }
+        }
+    }
+
+    /** The lock must not be renewed any longer, even if the heap is full. */
+    private void giveUp(RenewedLock lock, boolean stopped) {
+        while (true) {
+            try {
+                if (stopped) {
+                    LOG.info("event=singleton_stopped {} token={}", description, lock.token());
+                    var unused = lock.release();
+                } else {
+                    lock.lose();
+                    LOG.warn(
+                            "event=lock_not_released {}: stop failed, so its work may still be running; another"
+                                    + " instance starts when the lease expires",
+                            description);
+                }
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
         }
     }
 
@@ -162,7 +201,12 @@ final class SingletonRunner implements SingletonRegistration {
             wanted = lock;
             current = lock;
         }
-        lock.start(() -> end(lock));
+        try {
+            lock.start(() -> end(lock));
+        } catch (Error e) {
+            finishStop();
+            throw e;
+        }
         return true;
     }
 
@@ -175,14 +219,14 @@ final class SingletonRunner implements SingletonRegistration {
 
     private void wake() {
         notifyAll();
+        if (interruptible) {
+            interrupt();
+        }
         if (graceTimer == null) {
             graceStart = System.nanoTime();
             if (interruptible && current != null) { // start may ignore the interrupt, and then keeps the lock too
                 startGrace();
             }
-        }
-        if (interruptible) {
-            interrupt();
         }
     }
 
@@ -212,12 +256,18 @@ final class SingletonRunner implements SingletonRegistration {
     private void startGrace() {
         cancelGrace();
         graceStart = System.nanoTime();
-        graceTimer = runtime.after(graceNanos, this::checkGrace);
+        try {
+            graceTimer = runtime.after(graceNanos, this::checkGrace);
+        } catch (Error e) { // stopping without a time limit is better than not stopping
+            if (!OutOfMemory.caused(e)) {
+                throw e;
+            }
+        }
     }
 
     private void cancelGrace() {
         if (graceTimer != null) {
-            graceTimer.cancel(false);
+            graceTimer.cancel();
             graceTimer = null;
         }
         overdue = false;
@@ -229,8 +279,8 @@ final class SingletonRunner implements SingletonRegistration {
             if (graceTimer == null || overdue || System.nanoTime() - graceStart < graceNanos) {
                 return; // this timer was cancelled while it fired
             }
-            overdue = true;
             stack = stack();
+            overdue = true;
             interrupt();
         }
         logBlocked(
@@ -246,23 +296,28 @@ final class SingletonRunner implements SingletonRegistration {
                 : Optional.empty();
     }
 
-    private boolean callStart(RenewedLock lock) {
-        Future<?> warning = runtime.after(BLOCKED_NANOS, () -> logBlocked("start has not returned after 5 s", stack()));
+    /** Throws only if it has not called the instance. */
+    private boolean callStart(RenewedLock lock, TaskTimer.Task warning) {
         try {
-            return call("start", () -> singleton.start(new InstanceLock(lock)));
+            InstanceLock instanceLock = new InstanceLock(lock);
+            return call(() -> singleton.start(instanceLock), true);
         } finally {
-            warning.cancel(false);
+            warning.cancel();
         }
     }
 
-    private boolean call(String method, Call call) {
+    private boolean call(Call call, boolean isStart) {
         thread.setContextClassLoader(singleton.getClass().getClassLoader());
         try {
             call.run();
             return true;
         } catch (Throwable e) {
-            if (!(e instanceof InterruptedException && method.equals("start") && hasEnded())) {
-                logFailure(method, e);
+            try {
+                if (!(e instanceof InterruptedException && isStart && hasEnded())) {
+                    logFailure(isStart ? "start" : "stop", e);
+                }
+            } catch (Error unlogged) {
+                OutOfMemory.backOff(unlogged);
             }
             return false;
         }
@@ -302,11 +357,10 @@ final class SingletonRunner implements SingletonRegistration {
         return closed || wanted == null;
     }
 
-    private synchronized boolean awaitEnd() throws InterruptedException {
+    private synchronized void waitForEnd() throws InterruptedException {
         while (!hasEnded()) {
             wait();
         }
-        return true;
     }
 
     private synchronized boolean awaitClose(long nanos) throws InterruptedException {

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -57,6 +59,10 @@ public final class MapWatch {
     private GridState latest = GridState.EMPTY;
     private Consumer<GridState> lockWatcher = state -> {};
     private boolean replaying;
+
+    /** The index of the state that {@link #release} has dropped, or 0. */
+    private long releasedIndex;
+
     private boolean closed;
 
     public MapWatch(NodeId node) {
@@ -65,18 +71,32 @@ public final class MapWatch {
 
     /** Publishes the state after a batch of entries, and the changes that the batch made to maps. */
     public synchronized void applied(GridState state, List<MapChange> changes) {
+        if (releasedIndex > 0) {
+            reopened(state);
+            return;
+        }
         if (replaying) {
             long published = latest.appliedIndex();
             if (state.appliedIndex() > published) {
+                List<MapChange> unseen = changes.stream()
+                        .filter(change -> change.index() > published)
+                        .toList();
                 replaying = false;
-                applied(
-                        state,
-                        changes.stream()
-                                .filter(change -> change.index() > published)
-                                .toList());
+                applied(state, unseen);
             }
             return;
         }
+        try {
+            publishWithChanges(state, changes);
+        } catch (Error e) { // the replay skips this batch, so the listeners must get it from the state [D5]
+            for (int i = 0; i < subscriptions.size(); i++) {
+                subscriptions.get(i).fallBehind();
+            }
+            throw e;
+        }
+    }
+
+    private void publishWithChanges(GridState state, List<MapChange> changes) {
         publish(state);
         if (changes.isEmpty() || subscriptions.isEmpty()) {
             return;
@@ -101,9 +121,17 @@ public final class MapWatch {
 
     /** Switches to another state, without the entries in between having been applied. */
     public synchronized void stateReplaced(GridState state) {
-        replaying = false;
+        subscriptions.forEach(Subscription::fallBehind); // first, because a failure may follow the publication
         publish(state);
+        replaying = false;
+        releasedIndex = 0;
+    }
+
+    /** Drops all references to the state until a replay has reached its index. Listeners then catch up from the state. */
+    public synchronized void release() {
         subscriptions.forEach(Subscription::fallBehind);
+        releasedIndex = Math.max(releasedIndex, latest.appliedIndex());
+        latest = GridState.EMPTY;
     }
 
     /**
@@ -111,7 +139,7 @@ public final class MapWatch {
      * earlier state, listeners do not receive those changes twice.
      */
     public synchronized void reopened(GridState state) {
-        if (state.appliedIndex() > latest.appliedIndex()) {
+        if (state.appliedIndex() > latest.appliedIndex() && state.appliedIndex() >= releasedIndex) {
             stateReplaced(state);
         } else {
             replaying = true;
@@ -216,7 +244,10 @@ public final class MapWatch {
     public final class Subscription {
         private final String map;
         private final Sink sink;
-        private final ArrayDeque<MapChange> buffer = new ArrayDeque<>();
+
+        @SuppressWarnings("JdkObsolete") // an ArrayDeque that has failed to grow cannot even be cleared [D5]
+        private final Queue<MapChange> buffer = new LinkedList<>();
+
         private long bytes;
         private UUID cluster;
         private long index;

@@ -102,6 +102,15 @@ final class CallBatcher {
         }
     }
 
+    /** Forgets which threads have calls pending. */
+    void clear() {
+        for (Caller caller : callers) {
+            caller.calls = 0;
+        }
+        round++;
+        expected = 0;
+    }
+
     /** Releases the queued calls immediately. */
     void release() {
         released = true;
@@ -112,7 +121,7 @@ final class CallBatcher {
             return;
         }
         Caller caller = caller(call);
-        caller.calls--;
+        caller.calls = Math.max(0, caller.calls - 1);
         caller.completedNanos = now;
         if (caller.busy && caller.round != round) {
             caller.round = round;

@@ -1,5 +1,7 @@
 package io.ngrid.node.client.session;
 
+import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryAction;
@@ -30,6 +32,7 @@ final class CallCompleter {
     private final CallBatcher batcher;
     private final DeadlineQueue deadlines = new DeadlineQueue();
     private final AbandonedReceives abandonedReceives = new AbandonedReceives();
+    private final UnansweredCalls unanswered = new UnansweredCalls();
     private int orphans;
 
     CallCompleter(
@@ -47,6 +50,11 @@ final class CallCompleter {
         this.reads = reads;
         this.waiting = waiting;
         this.batcher = batcher;
+    }
+
+    /** Must be called before anything that can run out of memory. */
+    void accept(PendingCall<?> call) {
+        unanswered.add(call);
     }
 
     void track(PendingCall<?> call) {
@@ -80,7 +88,7 @@ final class CallCompleter {
         if (write.orphaned) {
             out.complete(() -> write.unclaimed(result));
         } else if (write.withdrawn && write.hasToWait(result)) {
-            out.complete(write::withdraw);
+            complete(write, write::withdraw);
         } else {
             deliver(write, result, result.result() instanceof Result.Failed);
         }
@@ -91,9 +99,15 @@ final class CallCompleter {
         Runnable completion = () -> call.succeed(value);
         if (call.awaited && !failed) {
             out.wake(completion);
+            unanswered.remove(call);
         } else {
-            out.complete(completion);
+            complete(call, completion);
         }
+    }
+
+    private void complete(PendingCall<?> call, Runnable completion) {
+        out.complete(completion);
+        unanswered.remove(call);
     }
 
     // ---- errors and cancellation
@@ -120,11 +134,11 @@ final class CallCompleter {
 
     void withdraw(PendingCall<?> call, long now) {
         remove(call, now);
-        out.complete(call::withdraw);
+        complete(call, call::withdraw);
     }
 
     private void deliver(PendingCall<?> call, RuntimeException error) {
-        out.complete(() -> call.fail(error));
+        complete(call, () -> call.fail(error));
     }
 
     // ---- deadlines
@@ -163,7 +177,7 @@ final class CallCompleter {
     private void expireWait(PendingWrite write, long now) {
         remove(write, now);
         GridClient.WriteResult result = WaitingCalls.expiredResult(write);
-        out.complete(() -> write.succeed(result));
+        complete(write, () -> write.succeed(result));
     }
 
     private void expireInFlight(PendingWrite write, long now) {
@@ -190,6 +204,59 @@ final class CallCompleter {
         deadlines.reschedule(poll, now + ORPHAN_NANOS);
         reads.onSequenceClosed(poll.sequence, writes.window());
         deliver(poll, timeouts.unanswered(poll));
+    }
+
+    // ---- recovery
+
+    /**
+     * Rebuilds all indexes after the event loop has run out of memory [D5]. It relies only on what changes without an
+     * allocation: the unanswered calls, their counts of attempts, and the sequence window. May be repeated.
+     */
+    void rebuild(long now) {
+        deadlines.clear();
+        writes.clearQueue();
+        reads.clear();
+        waiting.clear();
+        batcher.clear();
+        orphans = 0;
+        for (PendingWrite write : writes.window().from(0)) {
+            if (!unanswered.contains(write)) {
+                orphans++;
+                deadlines.add(write, now + ORPHAN_NANOS);
+            }
+        }
+        for (PendingCall<?> call : unanswered.all()) {
+            call.finished = false;
+            if (call instanceof PendingRead read) {
+                reads.add(read);
+                track(read);
+            } else if (call instanceof PendingWrite write) {
+                restore(write);
+            }
+        }
+    }
+
+    private void restore(PendingWrite write) {
+        boolean isWaiting = write.phase == PendingWrite.Phase.WAITING;
+        write.orphaned = false;
+        if (writes.window().get(write.sequence) == write) {
+            track(write); // it is resent with its sequence [S3]
+        } else if (!isWaiting && !write.knownNotExecuted()) {
+            reject(
+                    write,
+                    new OutcomeUnknownException("outcome unknown: this node ran out of memory and lost the result"));
+        } else if (write.withdrawn) {
+            write.finished = true;
+            complete(write, write::withdraw);
+        } else if (isWaiting) {
+            waiting.add(write);
+            deadlines.add(write, write.waitEnd());
+        } else if (write.attempts == 0) {
+            writes.add(write);
+            track(write);
+        } else { // with a new sequence, it would follow writes that were issued after it
+            reject(write, new OverloadedException("not executed: this node ran out of memory"));
+        }
     }
 
     // ---- removal

@@ -88,12 +88,13 @@ public final class ClientProxy {
     public void submit(PendingCall<?> call, long nowNanos) {
         now = nowNanos;
         call.id = ++lastId;
+        call.arrival = ++lastArrival;
+        completer.accept(call);
         if (retired) {
             completer.reject(call, new NodeClosedException("not executed: the node is closed"));
         } else if (outOfServiceReason != null) {
             completer.reject(call, outOfServiceError());
         } else {
-            call.arrival = ++lastArrival;
             completer.track(call);
             batcher.onSubmitted(call, writes.queuedCount() + reads.queuedCount() == 0, now);
             if (call instanceof PendingWrite write) {
@@ -111,7 +112,7 @@ public final class ClientProxy {
         if (call.finished) {
             return;
         }
-        if (call instanceof PendingWrite write && write.isInFlight()) {
+        if (call instanceof PendingWrite write) {
             write.withdrawn = true;
         }
         if (!mayHaveBeenExecuted(call)) {
@@ -172,6 +173,21 @@ public final class ClientProxy {
             if (!mayHaveBeenExecuted(call)) {
                 completer.fail(call, outOfServiceError(), now);
             }
+        }
+    }
+
+    /**
+     * Restores a consistent state after any method was interrupted by an {@link OutOfMemoryError} [D5]. The proxy then has
+     * no leader until the next {@link #onLeaderChange}. May be repeated.
+     */
+    public void recover(long nowNanos) {
+        now = nowNanos;
+        connection.change(null, "this node has run out of memory");
+        completer.rebuild(now);
+        if (connection.isClosed()) {
+            close(now);
+        } else if (retired) {
+            retire(now);
         }
     }
 

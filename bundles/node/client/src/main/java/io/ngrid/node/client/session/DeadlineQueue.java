@@ -97,6 +97,13 @@ final class DeadlineQueue {
         return all;
     }
 
+    void clear() {
+        outOfOrder.clear();
+        while (head != null) {
+            remove(head);
+        }
+    }
+
     int size() {
         return linked + outOfOrder.size();
     }

@@ -242,11 +242,17 @@ public final class EventLoopClient implements GridClient {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(new CancellationException("interrupted before it was sent"));
         }
-        if (!inbox.submit(call)) {
-            limiter.release(call.bytes());
-            return CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
+        boolean submitted = false;
+        try {
+            submitted = inbox.submit(call);
+        } finally {
+            if (!submitted) {
+                limiter.release(call.bytes());
+            }
         }
-        return call;
+        return submitted
+                ? call
+                : CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
     }
 
     private static long clamp(long nanos) {

@@ -64,6 +64,16 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
     @Nullable
     PendingCall<?> dueAfter;
 
+    /** Its neighbours in {@link UnansweredCalls}. */
+    @Nullable
+    PendingCall<?> older;
+
+    @Nullable
+    PendingCall<?> newer;
+
+    /** Whether the owner has been notified. A completion that runs out of memory is repeated [D5]. */
+    private boolean released;
+
     long deadline;
     boolean finished;
 
@@ -87,13 +97,20 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
     }
 
     final void succeed(T value) {
-        owner.onCompleted(this);
+        release();
         complete(value);
     }
 
     final void fail(RuntimeException error) {
-        owner.onCompleted(this);
+        release();
         completeExceptionally(error);
+    }
+
+    private void release() {
+        if (!released) {
+            owner.onCompleted(this);
+            released = true;
+        }
     }
 
     /** Fails a call that its caller has withdrawn. */

@@ -29,7 +29,15 @@ final class ReadPipeline {
         this.sender = sender;
     }
 
+    void clear() {
+        queue.clear();
+        inFlight.clear();
+        queuedBytes = 0;
+        bytes = 0;
+    }
+
     void add(PendingRead read) {
+        read.sent = false;
         queue.put(read.arrival, read);
         queuedBytes += read.bytes();
     }

@@ -69,6 +69,11 @@ final class WaitingCalls {
         return list == null ? null : list.firstEntry().getValue();
     }
 
+    void clear() {
+        lists.clear();
+        resetReported();
+    }
+
     /** Called for a new connection, on which the leader knows of no waiting calls. */
     void resetReported() {
         reported.clear();

@@ -41,8 +41,8 @@ final class WritePipeline {
             throw new IllegalStateException(
                     "session " + session + " ends with " + window.size() + " operations in flight");
         }
+        window = new SequenceWindow(); // first, because it can run out of memory
         session = newSession;
-        window = new SequenceWindow();
         resendTimer.reset();
     }
 
@@ -52,6 +52,11 @@ final class WritePipeline {
         write.phase = PendingWrite.Phase.QUEUED;
         queue.put(write.arrival, write);
         queuedBytes += write.bytes();
+    }
+
+    void clearQueue() {
+        queue.clear();
+        queuedBytes = 0;
     }
 
     int queuedCount() {

@@ -41,6 +41,14 @@ class ClientProxyRandomTest {
         new Run(seed).play();
     }
 
+    /** An error interrupts the proxy wherever it calls its environment, also while it recovers. */
+    @Property(tries = 150)
+    void D5_proxyRecoversFromOutOfMemoryError(@ForAll long seed) {
+        Run run = new Run(seed);
+        run.outOfMemoryPercent = 3;
+        run.play();
+    }
+
     @Example
     void timedOutPollIsRecoveredAfterALongBacklog() {
         new Run(-8246497761795818898L).play();
@@ -67,6 +75,7 @@ class ClientProxyRandomTest {
         private long now;
         private long epoch;
         private int elements;
+        private int outOfMemoryPercent;
 
         Run(long seed) {
             random = new Random(seed);
@@ -79,9 +88,15 @@ class ClientProxyRandomTest {
 
         void play() {
             for (int step = 0; step < STEPS; step++) {
-                step();
-                advance(random.nextInt(20) * MILLI / 4);
+                try {
+                    step();
+                    advance(random.nextInt(20) * MILLI / 4);
+                } catch (OutOfMemoryError e) {
+                    recover();
+                }
             }
+            boolean losesResults = outOfMemoryPercent > 0;
+            outOfMemoryPercent = 0;
             boolean heal = random.nextBoolean();
             for (int i = 0; i < 3_000; i++) {
                 if (heal && i == 1_500) { // all deadlines have passed; timed-out polls still need a response
@@ -98,8 +113,23 @@ class ClientProxyRandomTest {
             }
             assertThat(proxy.pendingCount()).as("[H02] pending calls").isZero();
             cluster.drain();
-            recoversAll = heal && !expired;
+            recoversAll = heal && !expired && !losesResults;
             check();
+        }
+
+        private void recover() {
+            try {
+                proxy.recover(now);
+                connect(random.nextBoolean());
+            } catch (OutOfMemoryError e) {
+                recover();
+            }
+        }
+
+        private void allocate() {
+            if (outOfMemoryPercent > 0 && random.nextInt(100) < outOfMemoryPercent) {
+                throw new OutOfMemoryError("planned");
+            }
         }
 
         private void step() {
@@ -322,6 +352,7 @@ class ClientProxyRandomTest {
 
         @Override
         public void send(Request request) {
+            allocate();
             if (request instanceof Request.Write write && write.action() instanceof QueueAction.Offer offer) {
                 sentAs.computeIfAbsent(FakeCluster.text(offer.bodies().get(0)), e -> new HashSet<>())
                         .add(write.session() + ":" + write.sequence());
@@ -338,11 +369,18 @@ class ClientProxyRandomTest {
 
         @Override
         public void complete(Runnable completion) {
+            allocate();
             completion.run();
         }
 
         @Override
+        public void measured(boolean write, long nanos, long at) {
+            allocate();
+        }
+
+        @Override
         public UUID newSession() {
+            allocate();
             sessions.add(new UUID(1, sessions.size() + 1));
             return sessions.get(sessions.size() - 1);
         }

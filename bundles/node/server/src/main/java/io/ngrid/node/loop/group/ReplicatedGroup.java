@@ -9,8 +9,7 @@ import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.loop.apply.DiskSpaceMonitor;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
-import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.lanes.Lanes;
+import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.NotLeaderResponder;
@@ -81,8 +80,7 @@ public final class ReplicatedGroup {
             Election electionCore,
             Replication replicationCore,
             GridState initial,
-            Lane loop,
-            Lanes laneSource,
+            GuardedLanes laneSource,
             NGridConfig config,
             GroupHost host,
             LeaderRequests.Out clients,
@@ -100,7 +98,6 @@ public final class ReplicatedGroup {
         state = new GroupState(electionCore.view().epoch(), initial.appliedIndex(), now);
         checkpointer = new Checkpointer(store, this::compact);
         lanes = GroupLanes.start(
-                loop,
                 laneSource,
                 log,
                 at -> Math.min(checkpointer.publishIfDurable(at), space.tick(at)),
@@ -406,6 +403,16 @@ public final class ReplicatedGroup {
     public void abandon() {
         snapshots.discard();
         close();
+    }
+
+    /**
+     * Releases what a group holds outside its store, after its lanes were halted for lack of memory [D5]. Unlike
+     * {@link #close}, it saves nothing. The caller must discard the responses that it produces.
+     */
+    public void discard() {
+        closed = true;
+        snapshots.discard();
+        state.stepDown();
     }
 
     /** Results that the lanes deliver from now on are ignored. */

@@ -19,6 +19,9 @@ import java.util.function.LongConsumer;
  * @param lanes the source of lanes and time
  */
 public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, Lane reader, Lanes lanes) {
+    static final String LOG = "log";
+    static final String APPLY = "apply";
+
     /**
      * Starts the lanes of a group.
      *
@@ -28,16 +31,16 @@ public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, La
      * @param failed notified on the event loop of anything that a lane throws
      */
     public static GroupLanes start(
-            Lane loop,
-            Lanes lanes,
+            GuardedLanes lanes,
             ChangeLog log,
             Lane.Tick checkpointTick,
             LongConsumer flushed,
             Consumer<Throwable> failed) {
+        Lane loop = lanes.loop();
         List<Lane> started = new ArrayList<>();
         BiFunction<String, Lane.Tick, Lane> starter = (role, tick) -> {
             try {
-                Lane lane = lanes.start(role, tick, e -> loop.execute(() -> failed.accept(e)));
+                Lane lane = lanes.start(role, tick, failed);
                 started.add(lane);
                 return lane;
             } catch (UnfinishedException e) {
@@ -49,8 +52,8 @@ public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, La
         LogFlusher writer = new LogFlusher(log, ticket -> loop.execute(() -> flushed.accept(ticket)));
         return new GroupLanes(
                 loop,
-                starter.apply("log", writer::run),
-                starter.apply("apply", now -> Long.MAX_VALUE),
+                starter.apply(LOG, writer::run),
+                starter.apply(APPLY, now -> Long.MAX_VALUE),
                 checkpoint,
                 starter.apply("reader", now -> Long.MAX_VALUE),
                 lanes);

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.lanes;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadLanes implements Lanes {
     private static final int MAX_BATCH = 1_024;
     private static final long FAILURE_PAUSE_NANOS = 100_000_000L;
+
+    static {
+        OutOfMemory.load();
+    }
 
     private final NodeId node;
 
@@ -123,6 +128,16 @@ public final class ThreadLanes implements Lanes {
 
         @Override
         public void run() {
+            while (!ended || !tasks.isEmpty()) {
+                try {
+                    loop();
+                } catch (Error e) { // even the first use of a class can run out of memory
+                    OutOfMemory.backOff(e);
+                }
+            }
+        }
+
+        private void loop() {
             while (true) {
                 boolean last = stopping;
                 long next = turn();
@@ -195,14 +210,27 @@ public final class ThreadLanes implements Lanes {
             return task;
         }
 
-        /** If the handler fails too, for example for lack of memory, it is called again in the next turn. */
+        /**
+         * If the handler runs out of memory, nothing else runs until it has handled the original failure, which may be
+         * a failed fsync, and then its own [D5]. Any other failure of the handler is reported in the next turn.
+         */
         private void fail(Throwable e) {
-            unreported = e;
-            try {
-                failed.accept(e);
-                unreported = null;
-            } catch (Throwable handlerFailure) {
-                unreported = handlerFailure;
+            Throwable failure = e;
+            Throwable next = null;
+            unreported = null;
+            while (failure != null) {
+                try {
+                    failed.accept(failure);
+                    failure = next;
+                    next = null;
+                } catch (Throwable handlerFailure) {
+                    if (!OutOfMemory.caused(handlerFailure)) {
+                        unreported = handlerFailure;
+                        return;
+                    }
+                    next = OutOfMemory.caused(failure) ? null : handlerFailure;
+                    OutOfMemory.pause();
+                }
             }
         }
     }

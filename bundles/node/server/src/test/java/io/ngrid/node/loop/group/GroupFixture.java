@@ -6,6 +6,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.loop.GroupBootstrap;
 import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.LeaderRequests;
@@ -87,8 +88,7 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
                 new CoreElectionFactory().create(start.electionOptions(self, config), new Random(1), now),
                 new CoreReplicationFactory().create(start.replicationOptions(self, config), log, now),
                 GridState.EMPTY,
-                loop,
-                manualLanes,
+                new GuardedLanes(manualLanes, loop),
                 config,
                 this,
                 this,

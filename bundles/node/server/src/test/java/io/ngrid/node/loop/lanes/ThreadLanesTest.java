@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.NodeId;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,25 +57,26 @@ class ThreadLanesTest {
         }
     }
 
-    /** H20: if the failure handler throws, for example for lack of memory, it is called again and the lane survives. */
+    /** The original failure may be a failed fsync, which must not be taken for a lack of memory [D1], [D5]. */
     @Test
-    void H20_retriesFailingHandlerAndKeepsRunning() throws InterruptedException {
-        AtomicInteger handlerCalls = new AtomicInteger();
-        CountDownLatch handled = new CountDownLatch(1);
+    void H20_repeatsHandlerThatRunsOutOfMemoryBeforeAnyOtherTask() throws InterruptedException {
+        List<String> events = new CopyOnWriteArrayList<>();
         Lane lane = new ThreadLanes(new NodeId("node-1")).start("lane", now -> Long.MAX_VALUE, e -> {
-            if (handlerCalls.incrementAndGet() < 3) {
-                throw new OutOfMemoryError("planned");
+            events.add(e.getMessage());
+            if (events.size() < 3) {
+                throw new OutOfMemoryError("heap");
             }
-            handled.countDown();
+        });
+        CountDownLatch ran = new CountDownLatch(1);
+        lane.execute(() -> {
+            throw new IllegalStateException("original");
         });
         lane.execute(() -> {
-            throw new IllegalStateException("planned");
+            events.add("next task");
+            ran.countDown();
         });
-        assertThat(handled.await(2, TimeUnit.MINUTES)).isTrue();
-        CountDownLatch ran = new CountDownLatch(1);
-        assertThat(lane.execute(ran::countDown)).isTrue();
         assertThat(ran.await(2, TimeUnit.MINUTES)).isTrue();
         lane.stop();
-        assertThat(handlerCalls).hasValue(3);
+        assertThat(events).containsExactly("original", "original", "original", "heap", "next task");
     }
 }
