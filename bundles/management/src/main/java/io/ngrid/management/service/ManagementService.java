@@ -6,29 +6,25 @@ import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Implements {@link Management} on a running node. */
 public final class ManagementService implements Management, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ManagementService.class);
     private static final long FILE_CHECK_SECONDS = 30;
 
     private final NodeView view;
     private final NodeMonitoring monitoring;
     private final Json json = new JacksonJson();
-    private final ScheduledExecutorService sampler;
+    private final TaskTimer sampler;
 
     /** Starts the service outside Karaf. */
     public ManagementService(NodeView view, Supplier<List<String>> refusedFiles) {
@@ -46,28 +42,13 @@ public final class ManagementService implements Management, AutoCloseable {
         DuplicateKeys duplicates = new DuplicateKeys(etc);
         monitoring = new NodeMonitoring(view, refusedFiles, duplicates, Clock.systemUTC());
         String name = "ngrid-" + view.status().node() + "-sampler";
-        sampler = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        sampler = new TaskTimer(name);
         repeat(monitoring::sample, QueueHistory.INTERVAL_SECONDS);
         repeat(duplicates::refresh, FILE_CHECK_SECONDS);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // failures are logged, and close() cancels the task
     private void repeat(Runnable task, long seconds) {
-        sampler.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException e) {
-                        LOG.warn("cannot sample the node's status; retrying", e);
-                    }
-                },
-                0,
-                seconds,
-                TimeUnit.SECONDS);
+        sampler.repeat(TimeUnit.SECONDS.toNanos(seconds), task);
     }
 
     @Override
@@ -98,13 +79,6 @@ public final class ManagementService implements Management, AutoCloseable {
     /** Stops sampling, and waits for the thread so that it does not outlive the bundle. */
     @Override
     public void close() {
-        sampler.shutdownNow();
-        try {
-            if (!sampler.awaitTermination(5, TimeUnit.SECONDS)) {
-                LOG.warn("the sampler thread has not stopped; it may be blocked reading a configuration file");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        sampler.close();
     }
 }

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * An open file of a {@link NioDisk}. All descriptors are acquired up front, so later operations cannot run out of them.
  */
 final class NioFile implements DiskFile {
+    @SuppressWarnings("StaticAssignmentOfThrowable") // it is needed when nothing can be allocated
+    private static final IOException UNKNOWN_FSYNC =
+            new IOException("its result is unknown, because the heap was full");
+
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
 
     /** A memory-mapped region of the file. */
@@ -213,7 +217,11 @@ final class NioFile implements DiskFile {
     public void force() throws IOException {
         boolean includeMetadata = sizeChanged; // skip the metadata if the length is unchanged
         sizeChanged = false;
-        channel.force(includeMetadata);
+        try {
+            channel.force(includeMetadata);
+        } catch (OutOfMemoryError e) { // the JDK may have failed to create the exception of a failed fsync [D1]
+            throw UNKNOWN_FSYNC;
+        }
         checkPresent();
     }
 

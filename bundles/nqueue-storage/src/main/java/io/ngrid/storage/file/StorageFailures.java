@@ -1,6 +1,7 @@
 package io.ngrid.storage.file;
 
 import io.ngrid.api.Printable;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
@@ -17,6 +18,10 @@ import java.util.concurrent.Callable;
  * {@link StorageException}.
  */
 public final class StorageFailures {
+    static {
+        OutOfMemory.load();
+    }
+
     private StorageFailures() {}
 
     /** Returns an {@link UnfinishedException} for a shortage, and a fatal exception for any other error. */
@@ -44,7 +49,13 @@ public final class StorageFailures {
         try {
             file.force();
         } catch (IOException e) {
-            throw new StorageException("fsync failed for " + path + ": " + e.getMessage(), e);
+            while (true) { // an OutOfMemoryError in its place would let the node reopen the file [D5]
+                try {
+                    throw new StorageException("fsync failed for " + path + ": " + e.getMessage(), e);
+                } catch (Error again) {
+                    OutOfMemory.backOff(again);
+                }
+            }
         }
     }
 

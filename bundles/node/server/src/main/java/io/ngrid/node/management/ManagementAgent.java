@@ -7,6 +7,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.LatencyHistogram;
@@ -20,9 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,8 +55,9 @@ public final class ManagementAgent implements AutoCloseable {
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
     private final EventLog events = new EventLog();
     private final EventFile file;
-    private final ScheduledThreadPoolExecutor exchange;
-    private final ScheduledThreadPoolExecutor disk;
+    private final TaskTimer exchange;
+    private final TaskTimer disk;
+    private volatile boolean started;
     private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> eventsSentNanos = new HashMap<>();
     private final AtomicLong eventIds =
@@ -76,34 +77,25 @@ public final class ManagementAgent implements AutoCloseable {
         disk = executor("management-disk");
     }
 
-    private ScheduledThreadPoolExecutor executor(String role) {
-        String name = "ngrid-" + config.nodeId() + "-" + role;
-        return new ScheduledThreadPoolExecutor(
-                1,
-                task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    thread.setContextClassLoader(null);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
+    private TaskTimer executor(String role) {
+        return new TaskTimer("ngrid-" + config.nodeId() + "-" + role);
     }
 
     /** Starts once the node has locked its data directory. */
-    @SuppressWarnings("FutureReturnValueIgnored") // failures are logged, and close() cancels the tasks
     public void start() {
         events.merge(file.read());
         engine.onManagement((from, body) -> submit(() -> received(from, NoticeCodec.decode(body))));
         audit(Actor.CLUSTER, "node-started", config.nodeId().value(), true, "version " + status().version());
         statusChanged();
-        exchange.scheduleWithFixedDelay(logged(this::report), 0, REPORT_MILLIS, TimeUnit.MILLISECONDS);
-        disk.scheduleWithFixedDelay(logged(this::accessDisk), 0, REPORT_MILLIS, TimeUnit.MILLISECONDS);
+        exchange.repeat(TimeUnit.MILLISECONDS.toNanos(REPORT_MILLIS), logged(this::report));
+        disk.repeat(TimeUnit.MILLISECONDS.toNanos(REPORT_MILLIS), logged(this::accessDisk));
+        started = true;
     }
 
     /** Records the cluster events that the latest status implies. */
     public synchronized void statusChanged() {
         NodeStatus status = engine.status();
-        if (status != null && !exchange.isShutdown()) {
+        if (status != null && !exchange.isClosed()) {
             StatusEvents.between(observed, status, this::audit);
             observed = status;
         }
@@ -243,8 +235,8 @@ public final class ManagementAgent implements AutoCloseable {
     }
 
     private void submit(Runnable task) {
-        if (exchange.getQueue().size() < MAX_QUEUED) {
-            exchange.execute(logged(task));
+        if (exchange.size() < MAX_QUEUED) {
+            exchange.schedule(0, logged(task));
         }
     }
 
@@ -268,17 +260,21 @@ public final class ManagementAgent implements AutoCloseable {
     /** Saves the events. Must precede the engine's close, which unlocks the data directory. */
     @Override
     public void close() {
-        if (disk.getPoolSize() > 0) {
-            disk.execute(logged(this::accessDisk));
-        }
-        exchange.shutdown();
-        disk.shutdown();
         try {
-            if (!disk.awaitTermination(2, TimeUnit.SECONDS) || !exchange.awaitTermination(2, TimeUnit.SECONDS)) {
-                LOG.warn("node={} could not save its events in time; the other nodes have copies", config.nodeId());
+            if (started && !disk.isClosed()) {
+                disk.schedule(0, logged(this::accessDisk));
+                CountDownLatch drained = new CountDownLatch(2);
+                disk.schedule(0, drained::countDown);
+                exchange.schedule(0, drained::countDown);
+                if (!drained.await(2, TimeUnit.SECONDS)) {
+                    LOG.warn("node={} could not save its events in time; the other nodes have copies", config.nodeId());
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            exchange.close();
+            disk.shutdown(); // an interrupt would close the file that it is writing [D4]
         }
     }
 }
