@@ -7,6 +7,8 @@ import io.ngrid.benchmarks.cluster.KeysBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.peers.Contenders;
+import io.ngrid.benchmarks.scale.Goal;
+import io.ngrid.benchmarks.scale.ScaleBench;
 import io.ngrid.benchmarks.sustained.SustainedBench;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,10 +29,13 @@ public final class Bench {
                    bench cluster --sustained [--quick] [--only TEXT]... [--round MILLIS] [--warm-up MILLIS] [--out DIR]
                    bench failover [--kills N] [--out DIR]
                    bench keys [--quick] [--out DIR]
+                   bench scale [--quick] [--only TEXT]... [--out DIR]
               storage      compare the local queue with other stores
               cluster      compare a three-node cluster with other products, and measure how it scales
               failover     measure how long callers wait after the leader is killed
               keys         compare offers and receives that use deduplication and ordering keys with plain ones
+              scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the
+                           full size, where --quick stops
               --sustained  a process per node and long rounds: workers, large elements, backlogs, Karaf and network delay,
                            compared with RabbitMQ (Debian's rabbitmq-server) and a bare log. Rounds take 10000 ms
                            (3000 with --quick)
@@ -86,6 +91,10 @@ public final class Bench {
             System.out.print(new KeysBench(100_000, quick ? 5 : 15).run(out));
             return;
         }
+        if (remaining.equals(List.of("scale"))) {
+            scale(only, quick, out, command);
+            return;
+        }
         if (remaining.equals(List.of("failover"))) {
             new FailoverBench(kills == 0 ? KILLS : kills, out).run(command);
             return;
@@ -114,6 +123,16 @@ public final class Bench {
         if (!selection.growths().isEmpty()) {
             new GrowthBench(selection.growths(), pace, out).run(command);
         }
+    }
+
+    private static void scale(List<String> only, boolean quick, Path out, String command) throws IOException {
+        List<Goal> goals = Arrays.stream(Goal.values())
+                .filter(goal -> only.isEmpty() || Selection.isNamed(only).test(goal))
+                .toList();
+        if (goals.isEmpty()) {
+            throw usageError("bench: nothing matches " + only + "; available: " + Arrays.toString(Goal.values()));
+        }
+        new ScaleBench(goals, quick ? List.of(10) : List.of(10, 1), ScaleBench.PROBE, out).run(command);
     }
 
     private static void sustained(List<String> only, Pace pace, Path out, String command) throws Exception {
