@@ -187,6 +187,24 @@ groups:
           summary: "Queue {{ $labels.queue }} is at least 90 % full."
           description: Add consumers or raise its capacity.
 
+      - alert: NGridQueueNearItsShare
+        expr: max by (job, queue, resource) (ngrid_queue_pressure) >= 0.7
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queues use at least 70 % of their {{ $labels.resource }}, and {{ $labels.queue }} is among the largest."
+          description: Consume or purge its elements and dead letters, or add memory or disk space, before its offers are rejected.
+
+      - alert: NGridNodeMemoryTooSmall
+        expr: ngrid_node_memory_too_small == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has too little memory for the queues."
+          description: Raise its heap or queues.memory.max. Its findings show the sizes.
+
       - alert: NGridMapsMemoryNearlyFull
         expr: max by (job) (ngrid_maps_memory_bytes / ngrid_maps_memory_limit_bytes) >= 0.9
         for: 5m

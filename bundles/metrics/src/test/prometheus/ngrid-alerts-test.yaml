@@ -376,6 +376,29 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'ngrid_queue_pressure{job="ngrid",instance="a",queue="orders",resource="memory"}', values: 0.7x40}
+      - {series: 'ngrid_queue_pressure{job="ngrid",instance="b",queue="orders",resource="memory"}', values: 0.71x40}
+      - {series: 'ngrid_queue_pressure{job="ngrid",instance="a",queue="orders",resource="disk"}', values: 0.69x40}
+      - {series: 'ngrid_node_memory_too_small{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_node_memory_too_small{job="ngrid",instance="b"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridQueueNearItsShare
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, queue: orders, resource: memory, severity: warning}
+            exp_annotations:
+              summary: Queues use at least 70 % of their memory, and orders is among the largest.
+              description: Consume or purge its elements and dead letters, or add memory or disk space, before its offers are rejected.
+      - alertname: NGridNodeMemoryTooSmall
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a has too little memory for the queues.
+              description: Raise its heap or queues.memory.max. Its findings show the sizes.
+
+  - interval: 1m
+    input_series:
       - {series: 'ngrid_maps_memory_bytes{job="ngrid",instance="a"}', values: 95x40}
       - {series: 'ngrid_maps_memory_limit_bytes{job="ngrid",instance="a"}', values: 100x40}
     alert_rule_test:

@@ -405,7 +405,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @param element the element
      * @param options its options
      * @return whether it was added, and its sequence
-     * @throws OverloadedException if the cluster holds the maximum number of keys
+     * @throws StorageFullException if the queue has used its share of memory or disk space
      * @since 1.4
      */
     default OfferResult offer(E element, OfferOptions options) {

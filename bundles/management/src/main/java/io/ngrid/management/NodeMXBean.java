@@ -113,6 +113,17 @@ public interface NodeMXBean {
     @Description(value = "Memory limit for all maps while this node is the leader (maps.memory.max).", unit = "bytes")
     long getMapsMemoryMax();
 
+    @Description(
+            value =
+                    "Memory used by the dead letters, delayed, blocked and in-flight elements and deduplication keys of all queues.",
+            unit = "bytes")
+    long getQueuesMemoryBytes();
+
+    @Description(
+            value = "Memory budget of all queues: the lowest limit of the connected nodes (queues.memory.max).",
+            unit = "bytes")
+    long getQueuesMemoryMax();
+
     @Description("Number of log fsyncs since startup.")
     long getForces();
 

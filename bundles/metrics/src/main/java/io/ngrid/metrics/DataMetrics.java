@@ -5,8 +5,11 @@ import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeStatus.MapView;
 import io.ngrid.spi.view.NodeStatus.QueueView;
+import io.ngrid.spi.view.QueueResources;
+import io.ngrid.spi.view.QueueResources.Usage;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,7 +32,29 @@ final class DataMetrics {
                         .filter(queue -> names.contains(queue.name()))
                         .toList(),
                 out);
+        resources(status.applied().queueResources(), out);
         maps(status, out);
+    }
+
+    private static void resources(QueueResources resources, Families out) {
+        out.gauge("queues_memory_bytes", "Memory used by all queues.", resources.memoryBytes());
+        out.gauge("queues_memory_limit_bytes", "The memory budget of all queues.", resources.budgetBytes());
+        out.flag(
+                "node_memory_too_small",
+                "Whether this node's heap or memory limit is too small.",
+                !resources.problem().isEmpty());
+        Families.Series<Usage> largest = out.each(
+                resources.largest(),
+                usage -> Labels.of(
+                        "queue",
+                        usage.queue(),
+                        "resource",
+                        usage.resource().name().toLowerCase(Locale.ROOT)));
+        largest.gauge("queue_usage_bytes", "Memory or disk space of a queue that is among the largest.", Usage::bytes);
+        largest.gauge(
+                "queue_pressure",
+                "The used fraction of the memory or disk space of all queues, for a queue that is among the largest.",
+                Usage::ratio);
     }
 
     private static void queueGauges(List<QueueSummary> all, Families out) {

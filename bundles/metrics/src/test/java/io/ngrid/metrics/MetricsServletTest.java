@@ -3,15 +3,19 @@ package io.ngrid.metrics;
 import static io.ngrid.metrics.AlertRulesTest.find;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Durability;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.StorageFullException;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeStatus;
@@ -141,8 +145,10 @@ class MetricsServletTest {
         workload();
         List<String> exported =
                 new ArrayList<>(find("# TYPE (\\w+)", get("/metrics").text()));
-        // These need peers or TLS.
+        // These need peers, TLS or a large queue.
         exported.addAll(List.of(
+                "ngrid_queue_usage_bytes",
+                "ngrid_queue_pressure",
                 "ngrid_peer_connected",
                 "ngrid_peer_sent_bytes_total",
                 "ngrid_peer_received_bytes_total",
@@ -154,6 +160,28 @@ class MetricsServletTest {
                 .hasSameElementsAs(exported);
         assertThat(find("(ngrid_\\w+?)(?:_bucket)?\\b", Files.readString(AlertRulesTest.RULES)))
                 .isSubsetOf(exported);
+    }
+
+    @Test
+    void queueThatUsesMostOfTheMemoryIsNamed() throws Exception {
+        NGridNode node = NGridNodes.start(NGridConfig.builder()
+                .port(Ports.free(1)[0])
+                .dataDirectory(directory)
+                .durability(Durability.OS)
+                .option("queues.memory.max", "64K")
+                .build());
+        nodes.add(watch(node));
+        await().atMost(LONG).until(node::canServe);
+        DistributedQueue<String> orders = node.queue("orders", Codecs.string());
+        assertThatThrownBy(() -> IntStream.range(0, 10_000)
+                        .forEach(i -> orders.offer("x", OfferOptions.NONE.withDeduplicationKey("key-" + i))))
+                .isInstanceOf(StorageFullException.class);
+        management.monitoring().statusNow();
+        assertThat(series())
+                .contains("ngrid_queues_memory_limit_bytes 65536.0", "ngrid_node_memory_too_small 0.0")
+                .anyMatch(line -> line.startsWith("ngrid_queue_pressure{queue=\"orders\",resource=\"memory\"} 0.8"))
+                .anyMatch(line -> line.startsWith("ngrid_queue_usage_bytes{queue=\"orders\",resource=\"memory\"} 5"));
+        assertThat(Promtool.run(get("/metrics").text(), "check", "metrics")).isEmpty();
     }
 
     @Test

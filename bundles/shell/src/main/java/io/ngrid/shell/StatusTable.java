@@ -6,6 +6,7 @@ import static io.ngrid.shell.Formats.join;
 import static io.ngrid.shell.Formats.orDash;
 
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.QueueResources;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -81,7 +82,25 @@ final class StatusTable {
         if (!status.peers().isEmpty()) {
             table.row("Peers", peerVersions(status));
         }
+        QueueResources queues = status.applied().queueResources();
+        if (queues.budgetBytes() > 0) {
+            table.row(
+                    "Queue memory",
+                    usage(queues.memoryBytes(), queues.budgetBytes(), ", the limit of " + queues.budgetNode()));
+            table.row(
+                    "Map memory",
+                    usage(status.applied().mapsBytes(), status.applied().mapsMaxBytes(), ""));
+        }
+        if (!queues.problem().isEmpty()) {
+            table.row("Low memory", queues.problem());
+        }
         return table;
+    }
+
+    private static Cell usage(long used, long limit, String suffix) {
+        return new Cell(
+                used + " of " + limit + " bytes" + suffix,
+                bytes(used).terminal() + " of " + bytes(limit).terminal() + suffix);
     }
 
     private static String peerVersions(NodeStatus status) {

@@ -23,6 +23,7 @@ import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.QueueResources;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,14 @@ class TablesTest {
             MemberRole.VOTER,
             new NodeStatus.QuorumView(2, 2, 1, 2, true),
             new NodeStatus.LogView(1, 10, 10, 9, 10, 3),
-            new NodeStatus.AppliedView(8, 0, 8, "00000000000000af", 70, 1000),
+            new NodeStatus.AppliedView(
+                    8,
+                    0,
+                    8,
+                    "00000000000000af",
+                    70,
+                    1000,
+                    new QueueResources(5, 65_536, "node-2", "its heap is small", List.of())),
             new NodeStatus.DiskView(4096, DiskHealth.SLOW, "", 5, 120, 300),
             new NodeStatus.ActivityView(1, 1, 0, 0, 60_000, 0),
             1,
@@ -221,18 +229,24 @@ class TablesTest {
     }
 
     @Test
-    void versionsComeAfterAllOlderRowsAndColumns() {
+    void newerRowsAndColumnsComeLast() {
         NodeStatus mixed = status(
                 List.of(peer("node-2", true, "1.1.0"), peer("node-3", true, "unknown"), peer("node-4", false, "")),
                 List.of());
         assertThat(rows(StatusTable.of(mixed, List.of("a.cfg"))))
                 .endsWith(
-                        "Uptime|60 s", "Refused|a.cfg", "Version|1.0.0", "Peers|node-2=1.1.0 node-3=unknown node-4=-");
+                        "Uptime|60 s",
+                        "Refused|a.cfg",
+                        "Version|1.0.0",
+                        "Peers|node-2=1.1.0 node-3=unknown node-4=-",
+                        "Queue memory|5 of 65536 bytes, the limit of node-2",
+                        "Map memory|70 of 1000 bytes",
+                        "Low memory|its heap is small");
         assertThat(rows(NodeTables.members(mixed)))
                 .map(row -> row.substring(row.lastIndexOf('|') + 1))
                 .containsExactly("1.0.0", "1.1.0", "unknown", "-");
         assertThat(rows(StatusTable.of(status(List.of(), List.of()), List.of())))
-                .endsWith("Version|1.0.0");
+                .containsSequence("Version|1.0.0", "Queue memory|5 of 65536 bytes, the limit of node-2");
     }
 
     @Test

@@ -205,6 +205,16 @@ abstract class NodeAttributes extends DescribedMBean implements NodeMXBean {
     }
 
     @Override
+    public long getQueuesMemoryBytes() {
+        return status().applied().queueResources().memoryBytes();
+    }
+
+    @Override
+    public long getQueuesMemoryMax() {
+        return status().applied().queueResources().budgetBytes();
+    }
+
+    @Override
     public long getForces() {
         return status().disk().fsyncs();
     }

@@ -44,6 +44,7 @@ final class Findings {
                     reason,
                     "Correct the file before the node restarts."));
         }
+        found.addAll(ResourceFindings.of(status.node().value(), status.applied().queueResources()));
         // Without a leader nothing can be consumed, and a node without a report may have consumers.
         boolean consumersKnown = status.leader() != null
                 && nodes.stream()

@@ -23,6 +23,11 @@ final class Units {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
+    /** In KiB below 10 MiB, and otherwise in MiB. */
+    static String bytes(long bytes) {
+        return bytes < 10 << 20 ? String.format(Locale.ROOT, "%,d KiB", bytes >> 10) : mebibytes(bytes);
+    }
+
     static String mebibytes(long bytes) {
         return String.format(Locale.ROOT, "%,d MiB", bytes >> 20);
     }

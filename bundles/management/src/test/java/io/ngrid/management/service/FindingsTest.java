@@ -17,6 +17,9 @@ import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.OverdueSingleton;
+import io.ngrid.spi.view.QueueResources;
+import io.ngrid.spi.view.QueueResources.Resource;
+import io.ngrid.spi.view.QueueResources.Usage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ class FindingsTest {
     private final Map<String, NodeReport> reports = new TreeMap<>();
     private final List<NodeStatus.QueueView> queues = new ArrayList<>();
     private final Set<String> disconnected = new HashSet<>();
+    private QueueResources resources = QueueResources.NONE;
     private NodeState state = NodeState.LEADER;
 
     @BeforeEach
@@ -80,6 +84,42 @@ class FindingsTest {
                         tuple(Finding.Severity.CRITICAL, "certificate", "node-10"),
                         tuple(Finding.Severity.WARNING, "disk-low", "node-1"),
                         tuple(Finding.Severity.WARNING, "certificate", "node-2"));
+    }
+
+    @Test
+    void namesTheLargestQueuesFrom70Percent() {
+        resources = largest(0.699);
+        assertThat(findings()).isEmpty();
+        resources = largest(0.7);
+        assertThat(findings())
+                .extracting(Finding::code, Finding::name, Finding::summary)
+                .containsExactly(
+                        tuple(
+                                "queue-memory",
+                                "a",
+                                "Queue a takes 600 KiB of memory, and all queues take 70 % of the budget of 1,024 KiB."),
+                        tuple(
+                                "queue-disk",
+                                "b",
+                                "Queue b takes 1,024 MiB of the disk of node-1, and all queues take 70 % of the space that is available to them."));
+        assertThat(findings().get(0).advice()).contains("first on node-2");
+    }
+
+    private static QueueResources largest(double ratio) {
+        return new QueueResources(
+                0,
+                1 << 20,
+                "node-2",
+                "",
+                List.of(new Usage("a", Resource.MEMORY, 600 << 10, ratio), new Usage("b", Resource.DISK, GIB, ratio)));
+    }
+
+    @Test
+    void reportsThatThisNodeHasTooLittleMemory() {
+        resources = new QueueResources(0, 1 << 20, "node-1", "the reason", List.of());
+        assertThat(findings())
+                .extracting(Finding::code, Finding::summary)
+                .containsExactly(tuple("node-memory", "node-1 has too little memory: the reason."));
     }
 
     @Test
@@ -270,7 +310,7 @@ class FindingsTest {
                 MemberRole.VOTER,
                 new NodeStatus.QuorumView(2, 2, 2, 3 - disconnected.size(), leads),
                 new NodeStatus.LogView(1, 1, 1, 1, 1, 0),
-                new NodeStatus.AppliedView(1, 0, 1, "", 0, 1_000),
+                new NodeStatus.AppliedView(1, 0, 1, "", 0, 1_000, resources),
                 new NodeStatus.DiskView(0, DiskHealth.FINE, "", 0, 0, 0),
                 new NodeStatus.ActivityView(0, 0, 0, 0, 0, 0),
                 FeatureLevel.LATEST,

@@ -281,9 +281,22 @@ public record NodeStatus(
      * @param hash the running hash of the state, as 16 hexadecimal digits; identical on all nodes at the same index
      * @param mapsBytes the memory used by all maps: keys and values, plus 128 bytes per entry
      * @param mapsMaxBytes the limit on that memory while this node is the leader
+     * @param queueResources the memory and disk space of queues
      */
     public record AppliedView(
-            long index, long checkpointIndex, long agreedIndex, String hash, long mapsBytes, long mapsMaxBytes) {}
+            long index,
+            long checkpointIndex,
+            long agreedIndex,
+            String hash,
+            long mapsBytes,
+            long mapsMaxBytes,
+            QueueResources queueResources) {
+        /** Creates a view without the resources of queues. */
+        public AppliedView(
+                long index, long checkpointIndex, long agreedIndex, String hash, long mapsBytes, long mapsMaxBytes) {
+            this(index, checkpointIndex, agreedIndex, hash, mapsBytes, mapsMaxBytes, QueueResources.NONE);
+        }
+    }
 
     /**
      * The data directory.

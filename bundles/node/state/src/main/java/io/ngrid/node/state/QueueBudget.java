@@ -128,7 +128,7 @@ public record QueueBudget(long bytes, String node) {
     }
 
     /** The share of a queue however full the memory is. With their dead-letter queues, all queues together get an eighth of the budget. */
-    private long minimumShare(GridState state) {
+    public long minimumShare(GridState state) {
         return Math.max(
                 QueueMemory.SMALL_BYTES,
                 bytes / (4L * Math.max(16, state.queues().size())));

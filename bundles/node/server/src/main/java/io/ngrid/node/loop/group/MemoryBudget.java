@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Determines the memory budget of queues, which is the lowest limit of this node and its connected peers, and reports when this node's heap
- * is too small [Q33]. Event loop only.
+ * or limit is too small [Q33]. Event loop only.
  */
 public final class MemoryBudget {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryBudget.class);
@@ -60,7 +60,7 @@ public final class MemoryBudget {
         return budget;
     }
 
-    /** Why this node's heap is too small; empty if it is not. */
+    /** Why this node's heap or limit is too small; empty if it is not. */
     public String problem() {
         return problem;
     }
@@ -88,11 +88,11 @@ public final class MemoryBudget {
         String found = findProblem(state.queuesMemory().bytes(), maps);
         if (problem.isEmpty() && !found.isEmpty()) {
             LOG.warn(
-                    "node={} state=heap_too_small reason=\"{}\"; raise -Xmx, or reduce the data or the limit",
+                    "node={} state=memory_too_small reason=\"{}\"; check -Xmx and queues.memory.max, or remove data",
                     self,
                     found);
         } else if (!problem.isEmpty() && found.isEmpty()) {
-            LOG.info("node={} state=heap_sufficient", self);
+            LOG.info("node={} state=memory_sufficient", self);
         }
         problem = found;
     }
@@ -100,11 +100,19 @@ public final class MemoryBudget {
     private String findProblem(long stored, long maps) {
         long room = configured == null ? limit : Math.max(0, heapBytes / 4 * 3 - maps);
         long needed = configured == null ? stored : Math.max(stored, configured);
-        return needed <= room
-                ? ""
-                : "a heap of " + (heapBytes >> 20) + " MiB leaves " + (room >> 20) + " MiB for queues, but "
-                        + (needed == stored ? "they take " : "queues.memory.max is ") + (((needed - 1) >> 20) + 1)
-                        + " MiB";
+        if (needed > room) {
+            return "a heap of " + (heapBytes >> 20) + " MiB leaves " + (room >> 20) + " MiB for queues, but "
+                    + (needed == stored ? "they take " : "queues.memory.max is ") + (((needed - 1) >> 20) + 1)
+                    + " MiB";
+        }
+        if (stored > limit) {
+            return "queues.memory.max is " + limit + " bytes, but queues take " + stored;
+        }
+        // Heaps of the same nominal size differ slightly, and a somewhat smaller node can be intended.
+        long others = peers.values().stream().mapToLong(Long::longValue).min().orElse(0);
+        return limit < others / 2
+                ? "its limit lowers the budget of all queues from " + others + " to " + limit + " bytes"
+                : "";
     }
 
     private void update() {

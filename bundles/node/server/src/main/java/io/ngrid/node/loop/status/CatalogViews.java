@@ -4,13 +4,16 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.view.NodeStatus.DeliveryView;
 import io.ngrid.spi.view.NodeStatus.MapView;
 import io.ngrid.spi.view.NodeStatus.QueueView;
+import io.ngrid.spi.view.QueueResources.Usage;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  * event loop must not read them [Q35]. Thread-safe.
  */
 final class CatalogViews {
-    private record Source(GridState state, QueueRates rates, OrderedMap<String, Integer> waiters) {}
+    private record Source(
+            GridState state,
+            QueueRates rates,
+            OrderedMap<String, Integer> waiters,
+            QueueBudget budget,
+            DiskRoom room) {}
 
-    private record Views(List<QueueView> queues, List<MapView> maps) {}
+    private record Views(List<QueueView> queues, List<MapView> maps, List<Usage> largest) {}
 
     /** Released when the views are built, so that a reader that keeps a status does not keep an old state. Guarded by this. */
     private @Nullable Source source;
@@ -34,8 +42,9 @@ final class CatalogViews {
     private volatile @Nullable Views views;
 
     /** @param waiters the number of blocked calls, by queue */
-    CatalogViews(GridState state, QueueRates rates, OrderedMap<String, Integer> waiters) {
-        source = new Source(state, rates, waiters);
+    CatalogViews(
+            GridState state, QueueRates rates, OrderedMap<String, Integer> waiters, QueueBudget budget, DiskRoom room) {
+        source = new Source(state, rates, waiters, budget, room);
     }
 
     List<QueueView> queues() {
@@ -46,6 +55,10 @@ final class CatalogViews {
         return new LazyList<>(() -> views().maps);
     }
 
+    List<Usage> largestQueues() {
+        return new LazyList<>(() -> views().largest);
+    }
+
     private Views views() {
         Views built = views;
         return built != null ? built : build();
@@ -54,7 +67,8 @@ final class CatalogViews {
     private synchronized Views build() {
         Source from = source;
         if (from != null) {
-            Views built = new Views(new ArrayList<>(), new ArrayList<>());
+            Views built = new Views(
+                    new ArrayList<>(), new ArrayList<>(), LargestQueues.of(from.state, from.budget, from.room));
             from.state.queues().forEach((name, queue) -> built.queues.add(view(from, queue)));
             from.state.maps().forEach((name, map) -> built.maps.add(view(map)));
             views = built;

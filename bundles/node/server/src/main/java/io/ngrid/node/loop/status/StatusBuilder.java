@@ -5,11 +5,14 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.collect.OrderedMap;
+import io.ngrid.node.loop.apply.DiskRoom;
+import io.ngrid.node.loop.group.MemoryBudget;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -24,6 +27,7 @@ import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.QueueResources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +155,9 @@ public final class StatusBuilder {
         CatalogViews views = new CatalogViews(
                 group == null ? state : state.at(group.logTime()),
                 catalog.rates(),
-                proxy == null ? OrderedMap.empty() : proxy.waiters());
+                proxy == null ? OrderedMap.empty() : proxy.waiters(),
+                group == null ? QueueBudget.UNLIMITED : group.memory().budget(),
+                group == null ? DiskRoom.UNKNOWN : group.diskRoom());
         lastState = nodeState;
         lastApplied = applied;
         lastLogEnd = logEnd(group);
@@ -202,7 +208,8 @@ public final class StatusBuilder {
                         group == null ? 0 : group.agreement().agreedIndex(),
                         applied == null ? "" : new StateHash(state.appliedIndex(), state.hash()).text(),
                         state.mapsMemory(),
-                        config.mapsMemoryMax()),
+                        config.mapsMemoryMax(),
+                        group == null ? QueueResources.NONE : resources(state, group.memory(), views)),
                 new NodeStatus.DiskView(
                         group == null ? 0 : group.store().diskBytes(),
                         disk(nodeState, group),
@@ -223,6 +230,12 @@ public final class StatusBuilder {
                 views.maps(),
                 group == null ? Duration.ZERO : group.downtimeMax(),
                 identity.version());
+    }
+
+    private static QueueResources resources(GridState state, MemoryBudget memory, CatalogViews views) {
+        QueueBudget budget = memory.budget();
+        return new QueueResources(
+                state.queuesMemory().bytes(), budget.bytes(), budget.node(), memory.problem(), views.largestQueues());
     }
 
     private static NodeStatus.LogView logView(ChangeLog log, ReplicationView replication, long leaderLastIndex) {

@@ -50,6 +50,19 @@ class MemoryBudgetTest {
         assertThat(MemoryBudget.defaultLimit(heap * MIB, maps * MIB) / MIB).isEqualTo(limit);
     }
 
+    /** The serial collector leaves 495 MiB of a 512 MiB heap, and 990 MiB of 1 GiB. Offers are rejected from 90 % of the limit. */
+    @ParameterizedTest
+    @CsvSource({
+        "dead letters or delayed or ordered elements, 495, 0, 10000000, 24",
+        "deduplication keys of two windows at 10000 per second, 495, 0, 6000000, 40",
+        "any count limit of 1.4.0 with full maps, 990, 128, 2000000, 200"
+    })
+    void defaultAdmitsTheSizingGoals(String goal, long heap, long maps, long items, long itemBytes) {
+        assertThat(MemoryBudget.defaultLimit(heap * MIB, maps * MIB) / 10 * 9)
+                .as(goal)
+                .isGreaterThan(items * itemBytes);
+    }
+
     @Test
     void lowestLimitOfTheConnectedNodesApplies() {
         MemoryBudget memory = budget(512 * MIB, 100 * MIB);
@@ -68,6 +81,17 @@ class MemoryBudgetTest {
         assertThat(budget(512 * MIB, 384 * MIB).problem()).isEmpty();
         assertThat(budget(512 * MIB, 385 * MIB).problem())
                 .isEqualTo("a heap of 512 MiB leaves 384 MiB for queues, but queues.memory.max is 385 MiB");
+    }
+
+    @Test
+    void reportsThatItsLimitIsLessThanHalfOfTheOthers() {
+        MemoryBudget memory = budget(512 * MIB, 100_000L);
+        memory.reported(PEER, 200_000);
+        memory.tick(GridState.EMPTY, SECOND);
+        assertThat(memory.problem()).isEmpty();
+        memory.reported(PEER, 200_002);
+        memory.tick(GridState.EMPTY, 2 * SECOND);
+        assertThat(memory.problem()).isEqualTo("its limit lowers the budget of all queues from 200002 to 100000 bytes");
     }
 
     @Test

@@ -1,0 +1,94 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Durability;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.StorageFullException;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.QueueResources;
+import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** [Q33] on a real node. */
+class QueuesMemoryTest {
+    private static final Duration LEASE = Duration.ofHours(1);
+
+    @TempDir
+    Path directory;
+
+    private int offered;
+
+    private NGridNode start(String limit) {
+        return NGridNodes.start(Timeouts.config()
+                .port(Ports.free(1)[0])
+                .dataDirectory(directory)
+                .durability(Durability.OS)
+                .option("queues.memory.max", limit)
+                .build());
+    }
+
+    private static QueueResources resources(NGridNode node) {
+        return ((NodeView) node).statusNow().applied().queueResources();
+    }
+
+    private void offer(DistributedQueue<String> queue, int count) {
+        for (int i = 0; i < count; i++) {
+            queue.offer("x", OfferOptions.NONE.withDeduplicationKey("key-" + offered));
+            offered++;
+        }
+    }
+
+    @Test
+    void statusNamesTheQueueBeforeItsFirstRejection() {
+        try (NGridNode node = start("64K")) {
+            DistributedQueue<String> greedy = node.queue("greedy", Codecs.string());
+            node.queue("innocent", Codecs.string()).offerDelayed("x", LEASE);
+            while (resources(node).memoryBytes() < 0.7 * 65_536) {
+                offer(greedy, 50);
+            }
+            assertThat(resources(node).budgetBytes()).isEqualTo(65_536);
+            assertThat(resources(node).largest()).singleElement().satisfies(usage -> {
+                assertThat(usage.queue()).isEqualTo("greedy");
+                assertThat(usage.resource()).isEqualTo(QueueResources.Resource.MEMORY);
+                assertThat(usage.ratio()).isBetween(0.7, 0.8);
+            });
+            assertThatThrownBy(() -> offer(greedy, 2_000)).isInstanceOf(StorageFullException.class);
+        }
+    }
+
+    @Test
+    void storedStateAboveTheBudgetOpensAndDrains() throws InterruptedException {
+        try (NGridNode node = start("")) {
+            offer(node.queue("greedy", Codecs.string()), 3_000);
+        }
+        try (NGridNode node = start("64K")) {
+            DistributedQueue<String> greedy = node.queue("greedy", Codecs.string());
+            await().until(() ->
+                    resources(node).problem().startsWith("queues.memory.max is 65536 bytes, but queues take"));
+            assertThatThrownBy(() -> offer(greedy, 1))
+                    .isInstanceOf(StorageFullException.class)
+                    .hasMessageContaining("queue greedy has no memory left for offers");
+            assertThat(node.queue("innocent", Codecs.string()).offerDelayed("x", LEASE))
+                    .isTrue();
+            for (int left = offered; left > 0; ) {
+                List<Delivery<String>> batch = greedy.receive(100, Duration.ZERO, LEASE);
+                assertThat(batch).isNotEmpty();
+                batch.forEach(Delivery::ack);
+                left -= batch.size();
+            }
+            assertThat(greedy.size()).isZero();
+        }
+    }
+}
