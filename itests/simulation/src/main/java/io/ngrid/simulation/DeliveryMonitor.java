@@ -114,7 +114,9 @@ final class DeliveryMonitor {
 
     /** Records the result of an operation. Cached results of retries are ignored. */
     void executed(String operation, Action action, Result result) {
-        if (disabled || !seenOperations.add(operation)) {
+        String queue = ElementMonitor.anyQueueOf(action);
+        boolean otherQueue = !queue.isEmpty() && !queue.equals(QUEUE) && !queue.equals(DEAD_LETTERS);
+        if (disabled || otherQueue || !seenOperations.add(operation)) {
             return;
         }
         if (action instanceof CatalogAction.CreateQueue create

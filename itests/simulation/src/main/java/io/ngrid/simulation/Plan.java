@@ -71,6 +71,8 @@ record Plan(
 
     private static final long LAST_SEED_WITHOUT_KEYS = 1_000;
 
+    private static final long LAST_SEED_WITHOUT_BUDGETS = 25_000;
+
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
     /** Derives the plan from a seed and the options that override it. */
@@ -141,6 +143,11 @@ record Plan(
     /** Whether clients also use offer options and locks. Their checks assume that no committed entry is lost. */
     boolean hasKeysAndLocks() {
         return seed > LAST_SEED_WITHOUT_KEYS && (durability() == Durability.FSYNC || isPowerSteady());
+    }
+
+    /** Whether the memory budget is small, and one queue exhausts it. */
+    boolean hasGreedyQueue() {
+        return seed > LAST_SEED_WITHOUT_BUDGETS && seed % 3 == 0 && hasKeysAndLocks();
     }
 
     Durability durability() {

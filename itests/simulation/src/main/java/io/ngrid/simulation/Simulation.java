@@ -77,6 +77,7 @@ public final class Simulation {
     private final Workload workload;
     private final @Nullable ConsumerWorkload consumers;
     private final @Nullable KeyWorkload keys;
+    private final @Nullable GreedyWorkload greedy;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -104,7 +105,11 @@ public final class Simulation {
                 .replicationLagMax(LAG_BYTES)
                 .promote(cluster.ids())
                 .replaceAfter(Duration.ofMillis(cluster.time().random().nextInt(3_000)));
+        greedy = plan.hasGreedyQueue() && !options.noKeysAndLocks() ? new GreedyWorkload(cluster, plan) : null;
         for (int i = 0; i < plan.nodes(); i++) {
+            if (greedy != null) {
+                cluster.template().option("queues.memory.max", GreedyWorkload.memoryLimit(plan, i));
+            }
             SimulatedNode.Machine machine = new SimulatedNode.Machine();
             machine.maxForceNanos = plan.maxForceNanos();
             machine.maxWakeNanos = plan.maxWakeNanos();
@@ -199,6 +204,9 @@ public final class Simulation {
         if (keys != null) {
             keys.start();
         }
+        if (greedy != null) {
+            greedy.start();
+        }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
             time.tryRunUntil(() -> cluster.nodes().stream().anyMatch(SimulatedNode::isLeader), 10 * SECOND);
@@ -275,6 +283,9 @@ public final class Simulation {
         drain();
         converge();
         faults.shortages.awaitNoneReported();
+        if (greedy != null) {
+            greedy.checkAtTheLimit(drainer());
+        }
         failOver();
     }
 
@@ -334,13 +345,17 @@ public final class Simulation {
         if (keys != null) {
             keys.stop();
         }
+        if (greedy != null) {
+            greedy.stop();
+        }
         await(
                 "[S4]",
                 "all pending calls complete, " + workload.pending() + " are in flight",
                 Math.max(plan.operationTimeoutNanos(), 5 * SECOND) + plan.operationTimeoutNanos() + GRACE,
                 () -> workload.pending() == 0
                         && (consumers == null || consumers.pending() == 0)
-                        && (keys == null || keys.pending() == 0));
+                        && (keys == null || keys.pending() == 0)
+                        && (greedy == null || greedy.pending() == 0));
         if (consumers != null) {
             await("[Q7]", "every lease and delay expires", 20 * SECOND, consumers::isIdle);
         }

@@ -6,8 +6,10 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.QueueResources;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +72,40 @@ class SmallDiskTest {
             cluster.time().runFor(40 * SECOND);
             assertThat(note(node)).as("round " + round).isEmpty();
         }
+    }
+
+    /** [Q34] */
+    @Test
+    void greedyQueueIsNamedAndThenRejectedWhileAnotherContinues() {
+        node.machine().segmentBytes = 256 << 10;
+        node.disk().capacity(16 << 20);
+        cluster.startAll();
+        cluster.awaitLeader();
+        for (String name : List.of("orders", "other")) {
+            cluster.await(
+                    node.client().write(new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")), 20 * SECOND));
+        }
+        int sinceNamed = 0;
+        Throwable error = null;
+        while (error == null) {
+            boolean named = Objects.requireNonNull(node.status()).applied().queueResources().largest().stream()
+                    .anyMatch(usage -> usage.queue().equals("orders")
+                            && usage.resource() == QueueResources.Resource.DISK
+                            && usage.ratio() >= 0.7);
+            sinceNamed += named ? 1 : 0;
+            error = cluster.await(node.client()
+                    .write(new QueueAction.Offer("orders", List.of(BODY)), 20 * SECOND)
+                    .handle((done, failure) -> failure));
+            cluster.time().runFor(SECOND / 2);
+        }
+        assertThat(error).hasMessageContaining("storage full for queue orders");
+        assertThat(sinceNamed).as("offers after the warning").isGreaterThan(5);
+
+        cluster.await(node.client().write(new QueueAction.Offer("other", List.of(BODY)), 20 * SECOND));
+        for (String name : List.of("orders", "other")) {
+            cluster.await(node.client().write(new DeliveryAction.Receive(name, 1, SECOND), 20 * SECOND));
+        }
+        drain(1);
     }
 
     /**
