@@ -16,6 +16,7 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -37,9 +38,13 @@ final class GreedyWorkload {
     private static final String GREEDY = "greedy";
     private static final String DEAD_LETTERS = GREEDY + ".dlq";
     private static final String INNOCENT = "innocent";
+
+    /** Long enough to exhaust the budget, and shorter than the time in which a run expects all deadlines to pass. */
+    private static final Duration WINDOW = Duration.ofSeconds(16);
+
     private static final List<Action> CREATE = List.of(
-            new CatalogAction.CreateQueue(
-                    QueueSettings.of(GREEDY, "bytes").with(DeliverySettings.UNSET.withMaxDeliveries(1))),
+            new CatalogAction.CreateQueue(QueueSettings.of(GREEDY, "bytes")
+                    .with(DeliverySettings.UNSET.withMaxDeliveries(1).withDedupWindow(WINDOW))),
             new CatalogAction.CreateQueue(new QueueSettings(INNOCENT, "bytes", List.of(), 20, FullPolicy.REJECT)
                     .with(DeliverySettings.UNSET.withMaxDeliveries(0))));
 
