@@ -43,6 +43,7 @@ import javax.management.DynamicMBean;
 import javax.management.JMException;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
+import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.security.auth.Subject;
 import org.apache.karaf.shell.api.action.Action;
@@ -80,11 +81,14 @@ final class ManagementChannels implements AutoCloseable {
                 (user, password, address) -> Optional.of(Set.of(user)),
                 new OriginPolicy(name -> null));
         jmx = new ManagementComponent(service, fake(BundleContext.class, (self, method, args) -> {
-            ObjectName name = new ObjectName((String) ((Dictionary<?, ?>) args[2]).get("jmx.objectname"));
-            String object = Objects.requireNonNullElse(name.getKeyProperty("name"), "");
-            beans.put(name.getKeyProperty("type") + (object.length() > 1 ? "(" + object + ")" : ""), (DynamicMBean)
-                    args[1]);
+            addBean(new ObjectName((String) ((Dictionary<?, ?>) args[2]).get("jmx.objectname")), args[1]);
             return fake(ServiceRegistration.class, (registration, unregister, none) -> null);
+        }));
+        jmx.bindServer(fake(MBeanServer.class, (self, method, args) -> {
+            if (method.getName().equals("registerMBean")) {
+                addBean((ObjectName) args[1], args[0]);
+            }
+            return null;
         }));
         await().until(() -> beans.keySet().containsAll(List.of("Node", "Cluster", "Queue", "Queue(paused)", "Map")));
         try (Stream<Path> sources = Files.list(Path.of("../../bundles/shell/src/main/java/io/ngrid/shell"))) {
@@ -97,6 +101,11 @@ final class ManagementChannels implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private void addBean(ObjectName name, Object bean) {
+        String object = Objects.requireNonNullElse(name.getKeyProperty("name"), "");
+        beans.put(name.getKeyProperty("type") + (object.length() > 1 ? "(" + object + ")" : ""), (DynamicMBean) bean);
     }
 
     /** The names of all operations. The console's tests compare the manual's routes with the real ones. */

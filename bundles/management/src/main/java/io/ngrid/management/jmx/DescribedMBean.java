@@ -24,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  * JMX whiteboard recognizes it as an MXBean regardless of its class name.
  */
 abstract class DescribedMBean extends StandardMBean {
-    /** The methods of an interface by name and arity. Each of thousands of beans looks up all of them. */
+    /** The methods of an interface by name and arity. */
     private static final Map<Class<?>, Map<String, Method>> METHODS = new ConcurrentHashMap<>();
+
+    /** The metadata by class. It is immutable, and takes more memory than the rest of a bean. */
+    private static final Map<Class<?>, MBeanInfo> INFOS = new ConcurrentHashMap<>();
 
     protected DescribedMBean(Class<?> type) {
         super(type, true);
@@ -60,12 +63,16 @@ abstract class DescribedMBean extends StandardMBean {
         return super.invoke(name, arguments, signature);
     }
 
+    @Override
+    public MBeanInfo getMBeanInfo() {
+        return INFOS.computeIfAbsent(getClass(), type -> buildInfo());
+    }
+
     /**
      * Adds the notifications, which StandardMBean omits, and sorts the operations. JConsole shows them in this order,
      * and would otherwise mix harmless buttons with destructive ones, differently after each restart.
      */
-    @Override
-    public MBeanInfo getMBeanInfo() {
+    private MBeanInfo buildInfo() {
         MBeanInfo info = super.getMBeanInfo();
         MBeanOperationInfo[] operations = info.getOperations();
         Arrays.sort(

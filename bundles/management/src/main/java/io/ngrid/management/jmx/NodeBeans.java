@@ -1,5 +1,6 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
@@ -10,11 +11,13 @@ import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,26 +34,49 @@ final class NodeBeans implements AutoCloseable {
         Runnable register(String objectName, Class<?> type, Object bean);
     }
 
-    private final Management management;
     private final Monitoring monitoring;
-    private final Readings readings;
-    private final Registry registry;
     private final NotificationListeners listeners;
     private final NodeNotifications notifications;
-    private final Map<String, Runnable> registered = new HashMap<>();
+    private final Group nodeBean;
+    private final Group clusterBean;
+    private final Group peers;
+    private final Group queues;
+    private final Group maps;
     private final ScheduledThreadPoolExecutor thread;
     private volatile @Nullable Thread worker;
     private boolean closed;
 
-    NodeBeans(Management management, Registry registry) {
-        this.management = management;
+    /**
+     * @param few for the beans of the node, the cluster and the peers
+     * @param many for the beans of queues and maps
+     */
+    NodeBeans(Management management, Registry few, Registry many) {
         this.monitoring = management.monitoring();
-        this.readings = new Readings(monitoring);
-        this.registry = registry;
         this.listeners =
                 new NotificationListeners("ngrid-" + monitoring.status().node() + "-jmx");
         this.notifications = new NodeNotifications(
                 "io.ngrid:type=Node,node=" + monitoring.status().node(), listeners::send);
+        Readings readings = new Readings(monitoring);
+        String node = ",node=" + monitoring.status().node();
+        nodeBean = new Group(
+                few, "io.ngrid:type=Node" + node, NodeMXBean.class, name -> new NodeBean(management, listeners));
+        clusterBean = new Group(
+                few, "io.ngrid:type=Cluster" + node, ClusterMXBean.class, name -> new ClusterBean(management));
+        peers = new Group(
+                few,
+                "io.ngrid:type=Peer" + node + ",peer=",
+                PeerMXBean.class,
+                name -> new PeerBean(monitoring, new NodeId(name)));
+        queues = new Group(
+                many,
+                "io.ngrid:type=Queue" + node + ",name=",
+                QueueMXBean.class,
+                name -> new QueueBean(management, readings, name));
+        maps = new Group(
+                many,
+                "io.ngrid:type=Map" + node + ",name=",
+                MapMXBean.class,
+                name -> new MapBean(management, readings, name));
         thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread created = new Thread(task, "ngrid-" + monitoring.status().node() + "-management");
             created.setDaemon(true);
@@ -76,39 +102,40 @@ final class NodeBeans implements AutoCloseable {
             return;
         }
         NodeStatus status = monitoring.status();
-        String node = "node=" + status.node();
-        Set<String> current = new HashSet<>();
-        ensureRegistered(current, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(management, listeners));
-        ensureRegistered(current, "type=Cluster," + node, ClusterMXBean.class, () -> new ClusterBean(management));
+        nodeBean.update(List.of(""));
+        clusterBean.update(List.of(""));
         notifications.update(status);
-        for (NodeStatus.PeerView peer : status.peers()) {
-            String name = "type=Peer," + node + ",peer=" + peer.node();
-            ensureRegistered(current, name, PeerMXBean.class, () -> new PeerBean(monitoring, peer.node()));
-        }
-        for (NodeStatus.QueueView queue : status.queues()) {
-            String name = "type=Queue," + node + ",name=" + queue.name();
-            ensureRegistered(current, name, QueueMXBean.class, () -> new QueueBean(management, readings, queue.name()));
-        }
-        for (NodeStatus.MapView map : status.maps()) {
-            String name = "type=Map," + node + ",name=" + map.name();
-            ensureRegistered(current, name, MapMXBean.class, () -> new MapBean(management, readings, map.name()));
-        }
-        Set<String> obsolete = new HashSet<>(registered.keySet());
-        obsolete.removeAll(current);
-        obsolete.forEach(this::remove);
+        peers.update(status.peers().stream().map(peer -> peer.node().value()).toList());
+        queues.update(status.queues().stream().map(NodeStatus.QueueView::name).toList());
+        maps.update(status.maps().stream().map(NodeStatus.MapView::name).toList());
     }
 
-    private void ensureRegistered(Set<String> current, String name, Class<?> type, Supplier<Object> bean) {
-        current.add(name);
-        if (!registered.containsKey(name)) {
-            registered.put(name, registry.register("io.ngrid:" + name, type, bean.get()));
-        }
-    }
+    /** The beans of one type, by the end of their object name. */
+    private static final class Group {
+        private final Registry registry;
+        private final String prefix;
+        private final Class<?> type;
+        private final Function<String, Object> factory;
+        private final Map<String, Runnable> registered = new HashMap<>();
 
-    private void remove(String name) {
-        Runnable removal = registered.remove(name);
-        if (removal != null) {
-            removal.run();
+        Group(Registry registry, String prefix, Class<?> type, Function<String, Object> factory) {
+            this.registry = registry;
+            this.prefix = prefix;
+            this.type = type;
+            this.factory = factory;
+        }
+
+        /** @param names without duplicates */
+        void update(List<String> names) {
+            for (String name : names) {
+                registered.computeIfAbsent(name, absent -> registry.register(prefix + name, type, factory.apply(name)));
+            }
+            if (registered.size() > names.size()) {
+                Set<String> obsolete = new HashSet<>(registered.keySet());
+                names.forEach(obsolete::remove);
+                obsolete.forEach(
+                        name -> Objects.requireNonNull(registered.remove(name)).run());
+            }
         }
     }
 
@@ -123,7 +150,7 @@ final class NodeBeans implements AutoCloseable {
         } finally { // even when interrupted, or the beans would stay registered
             synchronized (this) {
                 closed = true;
-                Set.copyOf(registered.keySet()).forEach(this::remove);
+                List.of(maps, queues, peers, clusterBean, nodeBean).forEach(group -> group.update(List.of()));
             }
             listeners.close();
         }

@@ -1,4 +1,4 @@
-/** The MXBean implementations, registered through the JMX whiteboard. */
+/** The MXBean implementations and their registration. */
 @NullMarked
 package io.ngrid.management.jmx;
 

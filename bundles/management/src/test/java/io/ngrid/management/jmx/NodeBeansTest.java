@@ -29,7 +29,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import javax.management.JMException;
 import javax.management.JMX;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
@@ -39,6 +38,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NodeBeansTest {
@@ -46,21 +46,13 @@ class NodeBeansTest {
     private final FakeView view = new FakeView();
     private final List<String> refused = List.of("io.ngrid.node.cfg: port = 74oo is not allowed");
     private final ManagementService management = new ManagementService(view, () -> refused);
-    private final NodeBeans beans = new NodeBeans(management, (objectName, type, bean) -> {
-        try {
-            ObjectName name = new ObjectName(objectName);
-            server.registerMBean(bean, name);
-            return () -> {
-                try {
-                    server.unregisterMBean(name);
-                } catch (JMException e) {
-                    throw new AssertionError(e);
-                }
-            };
-        } catch (JMException e) {
-            throw new AssertionError(e);
-        }
-    });
+    private final ServerRegistry registry = new ServerRegistry();
+    private final NodeBeans beans = new NodeBeans(management, registry, registry);
+
+    @BeforeEach
+    void addServer() {
+        registry.add(server);
+    }
 
     @AfterEach
     void close() throws Exception {
@@ -379,7 +371,7 @@ class NodeBeansTest {
     @Test
     void namesAndStopsItsThread() throws Exception {
         for (int i = 0; i < 100; i++) { // an executor reports termination just before its thread ends
-            NodeBeans instance = new NodeBeans(management, (objectName, type, bean) -> () -> {});
+            NodeBeans instance = new NodeBeans(management, new ServerRegistry(), new ServerRegistry());
             instance.start();
             assertThat(threads()).contains("ngrid-node-1-management");
             instance.close();
