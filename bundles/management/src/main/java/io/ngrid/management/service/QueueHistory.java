@@ -52,9 +52,13 @@ final class QueueHistory {
                 .toList();
     }
 
-    /** A ring buffer of 7 KiB, allocated when a figure is first non-zero, since most of a thousand queues are usually idle. */
+    /**
+     * The samples of one queue. A figure has a ring buffer only while its samples differ, because most of thousands of
+     * queues are usually idle.
+     */
     private static final class Series {
-        private float @Nullable [] figures;
+        private final float[] latest = new float[FIGURES];
+        private final @Nullable Ring[] rings = new Ring[FIGURES];
         private int length;
 
         void set(int slot, List<QueueSummary> queues) {
@@ -67,31 +71,55 @@ final class QueueHistory {
                 sample[4] = Math.max(sample[4], (float) queue.oldestMillis());
                 sample[5] = Math.max(sample[5], (float) queue.handlingP99Micros());
             }
-            length = Math.min(length + 1, SAMPLES);
-            if (figures == null && !Arrays.equals(sample, new float[FIGURES])) {
-                figures = new float[SAMPLES * FIGURES];
+            for (int figure = 0; figure < FIGURES; figure++) {
+                set(slot, figure, sample[figure]);
             }
-            if (figures != null) {
-                System.arraycopy(sample, 0, figures, slot * FIGURES, FIGURES);
+            length = Math.min(length + 1, SAMPLES);
+        }
+
+        private void set(int slot, int figure, float value) {
+            boolean changed = length > 0 && value != latest[figure];
+            Ring ring = rings[figure];
+            if (ring == null && changed) {
+                ring = new Ring(latest[figure]);
+            }
+            latest[figure] = value;
+            if (ring != null) {
+                ring.values[slot] = value;
+                ring.equalSamples = changed ? 1 : ring.equalSamples + 1;
+                rings[figure] = ring.equalSamples < SAMPLES ? ring : null;
             }
         }
 
         Sample get(int slot, long timeMillis) {
-            float[] sample = figures == null
-                    ? new float[FIGURES]
-                    : Arrays.copyOfRange(figures, slot * FIGURES, (slot + 1) * FIGURES);
             return new Sample(
                     timeMillis,
-                    (long) sample[0],
-                    (long) sample[1],
-                    rate(sample[2]),
-                    rate(sample[3]),
-                    (long) sample[4],
-                    (long) sample[5]);
+                    (long) value(slot, 0),
+                    (long) value(slot, 1),
+                    rate(value(slot, 2)),
+                    rate(value(slot, 3)),
+                    (long) value(slot, 4),
+                    (long) value(slot, 5));
+        }
+
+        private float value(int slot, int figure) {
+            Ring ring = rings[figure];
+            return ring == null ? latest[figure] : ring.values[slot];
         }
 
         private static double rate(float value) {
             return Math.round(value * 100.0) / 100.0;
+        }
+    }
+
+    private static final class Ring {
+        final float[] values = new float[SAMPLES];
+
+        /** How many of the latest samples have the same value. */
+        int equalSamples;
+
+        Ring(float earlier) {
+            Arrays.fill(values, earlier);
         }
     }
 }
