@@ -46,6 +46,9 @@ public final class Failures {
         if (error instanceof OverloadedException) {
             return new OverloadedException(message, error);
         }
+        if (error instanceof StorageFullException) {
+            return new StorageFullException(message, error);
+        }
         if (error instanceof NodeClosedException) {
             return new NodeClosedException(message, error);
         }

@@ -5,6 +5,7 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.CatalogLimit;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
@@ -30,6 +31,10 @@ interface RestoreTarget {
                         "restoring this data without loss requires feature level " + action.level()
                                 + ", and the cluster is at " + state.level()
                                 + ". Upgrade all nodes and run ngrid:upgrade");
+            }
+            String tooMany = CatalogLimit.rejection(copy.state(), action);
+            if (tooMany != null) {
+                return new Result.Failed(Result.Reason.STORAGE_FULL, tooMany);
             }
             if (action instanceof QueueAction.Offer offer
                     && !copy.state().hasRoom(offer.queue(), offer.bodies().size(), offer.bytes())) {

@@ -5,6 +5,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Response.RejectReason;
+import io.ngrid.node.state.CatalogLimit;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.QueueBudget;
@@ -41,6 +42,10 @@ final class WriteAdmission {
         String noSpace = disk.rejection(state, action, settled);
         if (noSpace != null) {
             return rejection(RejectReason.STORAGE_FULL, noSpace);
+        }
+        String tooMany = settled ? null : CatalogLimit.rejection(state, action);
+        if (tooMany != null) {
+            return rejection(RejectReason.STORAGE_FULL, tooMany);
         }
         if (stalled != null) {
             return stalled;
