@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import java.util.Hashtable;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -35,6 +36,7 @@ final class GridObject<S> {
     private @Nullable S cluster;
     private @Nullable Effective<S> effective;
     private @Nullable ConfigurationException conflict;
+    private @Nullable String refusal;
     private @Nullable NGridNode reportedBy;
     private @Nullable NGridNode proposedTo;
     private @Nullable ServiceRegistration<?> registration;
@@ -90,26 +92,39 @@ final class GridObject<S> {
     /** Updates the cluster settings from a node. Returns true if the effective settings changed. */
     synchronized boolean refreshFrom(NGridNode node) {
         Effective<S> before = effective;
-        for (S settings : kind.list(node)) {
-            if (kind.name(settings).equals(name)) {
-                reportedBy = node;
-                if (!settings.equals(cluster)) {
-                    cluster = settings;
-                    reconcile();
-                }
-                return effective != null && !effective.equals(before);
+        S listed = kind.find(node, name);
+        update(node, listed);
+        return listed != null && effective != null && !effective.equals(before);
+    }
+
+    /**
+     * Updates the cluster settings from a list that the node returned earlier.
+     *
+     * @param listed the settings in that list, or null if it lacks this object
+     */
+    synchronized void refreshFrom(NGridNode node, @Nullable S listed) {
+        // A call may have refreshed this object since, so the list must not change or remove what this node reported.
+        boolean outdated = node == reportedBy && !Objects.equals(listed, cluster);
+        update(node, outdated ? kind.find(node, name) : listed);
+    }
+
+    private void update(NGridNode node, @Nullable S listed) {
+        if (listed != null) {
+            reportedBy = node;
+            if (!listed.equals(cluster)) {
+                cluster = listed;
+                reconcile();
             }
-        }
-        if (node == reportedBy) { // it was deleted, or the node has dropped its provisional cluster
+        } else if (node == reportedBy) { // it was deleted, or the node has dropped its provisional cluster
             reportedBy = null;
             cluster = null;
             reconcile();
         }
-        return false;
     }
 
     private void reconcile() {
         conflict = null;
+        refusal = null;
         S fromCluster = cluster;
         S fromFile = file;
         if (fromFile == null || fromCluster == null) {
@@ -151,23 +166,36 @@ final class GridObject<S> {
         return effective;
     }
 
-    /** Returns why the file conflicts with the cluster, or null if it does not. */
+    /** Returns why the file conflicts with the cluster or its object cannot be created, or null. */
     synchronized @Nullable String conflict() {
-        return conflict == null ? null : conflict.getMessage();
+        return conflict == null ? refusal : conflict.getMessage();
+    }
+
+    /** Records that a limit of the cluster prevents the creation. It is proposed again at the next refresh. */
+    synchronized void refused(String reason) {
+        proposedTo = null;
+        if (file != null && cluster == null) {
+            boolean first = refusal == null;
+            refusal = source + ": " + reason;
+            if (first) {
+                LOG.error(Printable.message(refusal));
+            }
+        }
     }
 
     /**
      * Returns the settings to propose in order to create the declared object or extend its classes, or null. Each
      * proposal is returned once per node, and again after {@link #resetProposal} or after the node has dropped a
      * provisional cluster that had the object [M1].
+     *
+     * @param listed this node's settings for the object, or null. It may belong to a different cluster than the last node
      */
-    synchronized @Nullable S pendingProposal(NGridNode node) {
+    synchronized @Nullable S pendingProposal(NGridNode node, @Nullable S listed) {
         if (file == null || conflict != null || effective == null) {
             return null;
         }
         S settings = effective.settings();
-        if (kind.list(node)
-                .contains(settings)) { // ask this node: it may belong to a different cluster than the last one
+        if (settings.equals(listed)) {
             proposedTo = null;
             return null;
         }

@@ -4,10 +4,14 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
+import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.settings.RefusedFiles;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +29,7 @@ final class GridObjects<S> {
     private final Runnable refresh;
     private final RefusedFiles refused;
     private final Map<String, GridObject<S>> objects = new ConcurrentSkipListMap<>();
+    private final AtomicBoolean recheckPending = new AtomicBoolean();
 
     /**
      * Creates an empty registry.
@@ -75,16 +80,18 @@ final class GridObjects<S> {
      */
     void refresh(BundleContext context, CurrentNode nodes) {
         NGridNode node = nodes.get();
+        Map<String, S> listed = new HashMap<>();
         if (node != null) {
-            kind.list(node).forEach(settings -> object(kind.name(settings)));
-            objects.values().forEach(object -> object.refreshFrom(node));
+            kind.list(node).forEach(settings -> listed.put(kind.name(settings), settings));
+            listed.keySet().forEach(this::object);
+            objects.values().forEach(object -> object.refreshFrom(node, listed.get(object.name())));
         }
         objects.values().forEach(this::reportConflict); // first, because a registration may wait for the cluster
         for (GridObject<S> object : objects.values()) {
             if (node == null) {
                 object.resetProposal();
             } else {
-                propose(object, node);
+                propose(object, node, listed.get(object.name()));
             }
             if (object.isDeclared() || object.isInCluster()) {
                 object.publish(context, nodes);
@@ -94,7 +101,8 @@ final class GridObjects<S> {
         }
     }
 
-    private void reportConflict(GridObject<S> object) {
+    /** Synchronized, so that a report cannot overwrite a later one from the other thread. */
+    private synchronized void reportConflict(GridObject<S> object) {
         String reason = object.conflict();
         if (reason == null) {
             refused.accept(id(object));
@@ -108,8 +116,8 @@ final class GridObjects<S> {
         return kind.label() + " " + object.name();
     }
 
-    private void propose(GridObject<S> object, NGridNode node) {
-        S settings = object.pendingProposal(node);
+    private void propose(GridObject<S> object, NGridNode node, @Nullable S listed) {
+        S settings = object.pendingProposal(node, listed);
         if (settings == null) {
             return;
         }
@@ -118,12 +126,10 @@ final class GridObjects<S> {
                 kind.create(node, settings);
                 if (!kind.list(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
                     object.resetProposal();
-                    proposals.scheduleRecheck(refresh);
+                    recheckLater();
                 }
             } catch (ConfigurationException e) {
-                boolean exists = kind.list(node).stream()
-                        .anyMatch(existing -> kind.name(existing).equals(object.name()));
-                if (exists) {
+                if (kind.find(node, object.name()) != null) {
                     LOG.debug(
                             "{} {} exists with other settings",
                             kind.label(),
@@ -132,12 +138,26 @@ final class GridObjects<S> {
                 } else {
                     LOG.warn("{}: {}", Printable.of(object.source()), e.getMessage()); // it was deleted
                 }
+            } catch (StorageFullException e) {
+                object.refused(String.valueOf(e.getMessage()));
+                reportConflict(object);
+                recheckLater();
             } catch (NGridException e) {
                 LOG.debug("{} {} is not created yet: {}", kind.label(), object.name(), e.getMessage());
                 object.resetProposal();
                 proposals.scheduleRetry(refresh);
             }
         });
+    }
+
+    /** One refresh serves all objects, and each proposal that it repeats may ask for the next. */
+    private void recheckLater() {
+        if (recheckPending.compareAndSet(false, true)) {
+            proposals.scheduleRecheck(() -> {
+                recheckPending.set(false);
+                refresh.run();
+            });
+        }
     }
 
     void close() {

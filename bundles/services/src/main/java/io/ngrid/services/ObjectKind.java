@@ -59,6 +59,14 @@ abstract class ObjectKind<S> {
     /** Returns the settings of all objects of this kind that the node knows. */
     abstract List<S> list(NGridNode node);
 
+    /** Returns the node's settings for one object, or null. It searches the whole list. */
+    final @Nullable S find(NGridNode node, String name) {
+        return list(node).stream()
+                .filter(settings -> name(settings).equals(name))
+                .findAny()
+                .orElse(null);
+    }
+
     /**
      * Merges the settings of a file with those of the cluster. The cluster's take precedence, except that the file may
      * extend a class list and specify optional settings that the cluster lacks.

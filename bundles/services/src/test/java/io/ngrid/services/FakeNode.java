@@ -13,6 +13,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A node whose queues and maps return scripted responses. */
 final class FakeNode implements NGridNode {
@@ -24,6 +25,7 @@ final class FakeNode implements NGridNode {
 
     final List<QueueSettings> queues = new ArrayList<>();
     final List<String> calls = new ArrayList<>();
+    final AtomicInteger listings = new AtomicInteger();
     private final Answers answers;
 
     FakeNode(Answers answers) {
@@ -96,6 +98,7 @@ final class FakeNode implements NGridNode {
 
     @Override
     public List<QueueSettings> queues() {
+        listings.incrementAndGet();
         return queues;
     }
 

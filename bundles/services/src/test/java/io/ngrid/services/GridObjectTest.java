@@ -7,6 +7,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class GridObjectTest {
@@ -17,6 +18,10 @@ class GridObjectTest {
         return new QueueSettings("orders", "kryo", List.of(classes), Long.MAX_VALUE, FullPolicy.REJECT);
     }
 
+    private @Nullable QueueSettings pendingProposal(FakeNode from) {
+        return orders.pendingProposal(from, ObjectKind.QUEUE.find(from, "orders"));
+    }
+
     @Test
     void clusterSettingsTakePrecedence() {
         orders.declare(QueueSettings.of("orders", "string"), "a.cfg");
@@ -25,7 +30,7 @@ class GridObjectTest {
 
         assertThat(orders.refreshFrom(node)).isTrue();
         assertThat(orders.effective().settings()).isEqualTo(cluster);
-        assertThat(orders.pendingProposal(node)).isNull();
+        assertThat(pendingProposal(node)).isNull();
         assertThat(orders.refreshFrom(node)).isFalse();
     }
 
@@ -36,10 +41,10 @@ class GridObjectTest {
         orders.refreshFrom(node);
 
         assertThat(orders.effective().settings()).isEqualTo(kryo("A", "B"));
-        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A", "B"));
-        assertThat(orders.pendingProposal(node)).isNull(); // proposed only once
+        assertThat(pendingProposal(node)).isEqualTo(kryo("A", "B"));
+        assertThat(pendingProposal(node)).isNull(); // proposed only once
         orders.resetProposal();
-        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A", "B"));
+        assertThat(pendingProposal(node)).isEqualTo(kryo("A", "B"));
     }
 
     @Test
@@ -59,7 +64,7 @@ class GridObjectTest {
         orders.refreshFrom(node);
 
         assertThat(orders.effective().settings()).isEqualTo(kryo("A", "B"));
-        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A", "B"));
+        assertThat(pendingProposal(node)).isEqualTo(kryo("A", "B"));
     }
 
     @Test
@@ -71,7 +76,7 @@ class GridObjectTest {
         assertThatThrownBy(orders::effective)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("a.cfg: classes has X at position 2, where the cluster has B");
-        assertThat(orders.pendingProposal(node)).isNull();
+        assertThat(pendingProposal(node)).isNull();
     }
 
     /** A provisional single-node cluster is dropped when the node joins its configured cluster. */
@@ -80,14 +85,14 @@ class GridObjectTest {
         orders.declare(kryo("A"), "a.cfg");
         node.queues.add(kryo("A"));
         orders.refreshFrom(node);
-        assertThat(orders.pendingProposal(node)).isNull();
+        assertThat(pendingProposal(node)).isNull();
 
         FakeNode restarted = new FakeNode((method, args) -> 0L);
-        assertThat(orders.pendingProposal(restarted)).isEqualTo(kryo("A"));
+        assertThat(pendingProposal(restarted)).isEqualTo(kryo("A"));
 
         node.queues.clear(); // dropped while the node is running
-        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A"));
-        assertThat(orders.pendingProposal(node)).isNull();
+        assertThat(pendingProposal(node)).isEqualTo(kryo("A"));
+        assertThat(pendingProposal(node)).isNull();
     }
 
     @Test
