@@ -9,6 +9,7 @@ import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.peers.Contenders;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
+import io.ngrid.benchmarks.sustained.ManyQueuesBench;
 import io.ngrid.benchmarks.sustained.SustainedBench;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,12 +31,15 @@ public final class Bench {
                    bench failover [--kills N] [--out DIR]
                    bench keys [--quick] [--out DIR]
                    bench scale [--quick] [--only TEXT]... [--out DIR]
+                   bench many-queues [--quick] [--out DIR]
               storage      compare the local queue with other stores
               cluster      compare a three-node cluster with other products, and measure how it scales
               failover     measure how long callers wait after the leader is killed
               keys         compare offers and receives that use deduplication and ordering keys with plain ones
               scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the
                            full size, where --quick stops
+              many-queues  stop and start Karaf with 0, 1,000 and, without --quick, 10,000 queues, and time calls during
+                           a checkpoint, at 1 ms per fsync. Needs Linux and a C compiler
               --sustained  a process per node and long rounds: workers, large elements, backlogs, Karaf and network delay,
                            compared with RabbitMQ (Debian's rabbitmq-server) and a bare log. Rounds take 10000 ms
                            (3000 with --quick)
@@ -93,6 +97,10 @@ public final class Bench {
         }
         if (remaining.equals(List.of("scale"))) {
             scale(only, quick, out, command);
+            return;
+        }
+        if (remaining.equals(List.of("many-queues"))) {
+            new ManyQueuesBench(quick ? List.of(0, 1_000) : List.of(0, 1_000, 10_000), out).run(command);
             return;
         }
         if (remaining.equals(List.of("failover"))) {

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** Three containers of the Karaf distribution, with the JVM options of the plain Java nodes. */
 final class KarafProcesses extends NGridProcesses {
-    private static final Path HOME = Path.of(System.getProperty("ngrid.bench.karaf", "karaf-assembly/target/assembly"))
+    static final Path HOME = Path.of(System.getProperty("ngrid.bench.karaf", "karaf-assembly/target/assembly"))
             .toAbsolutePath();
 
     KarafProcesses(Path directory) {
@@ -21,7 +21,7 @@ final class KarafProcesses extends NGridProcesses {
 
     static void requireInstalled() {
         if (!Files.isExecutable(HOME.resolve("bin/karaf"))) {
-            throw new IllegalArgumentException("the OSGi rows need the Karaf distribution, which is not in " + HOME
+            throw new IllegalArgumentException("this measurement needs the Karaf distribution, which is not in " + HOME
                     + "; build it with ./mvnw package -DskipTests -pl karaf-assembly -am");
         }
     }
@@ -34,6 +34,11 @@ final class KarafProcesses extends NGridProcesses {
         karaf.edit("io.ngrid.node.cfg", Map.of("node.id", id, "host", host, "port", "" + port, "peers", peers));
         karaf.edit("io.ngrid.queue-" + QUEUE + ".cfg", Map.of("name", QUEUE, "codec", "bytes"));
         ApplicationBundle.write(base.resolve("deploy/bench.jar"), QUEUE);
+        jvms().add(new ChildJvm("Karaf " + id, command(karaf, options), base));
+    }
+
+    /** The command whose process is the container's JVM. */
+    static ProcessBuilder command(KarafInstance karaf, List<String> options) {
         ProcessBuilder command = karaf.script("karaf", "server");
         command.environment()
                 .putAll(Map.of(
@@ -41,6 +46,6 @@ final class KarafProcesses extends NGridProcesses {
                         "CHECK_ROOT_INSTANCE_RUNNING", "false",
                         "KARAF_OPTS", "-Dkaraf.instances=data/instances",
                         "EXTRA_JAVA_OPTS", String.join(" ", options)));
-        jvms().add(new ChildJvm("Karaf " + id, command, base));
+        return command;
     }
 }

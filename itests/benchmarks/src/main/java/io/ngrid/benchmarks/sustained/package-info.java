@@ -1,4 +1,4 @@
-/** Measures three-node clusters under sustained load, with a process per node. */
+/** Measures three-node clusters under sustained load, and Karaf with many queues, with a process per node. */
 @NullMarked
 package io.ngrid.benchmarks.sustained;
 

@@ -14,10 +14,12 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Packs {@link KarafComponent} and the classes that it uses into a bundle. */
+/** Packs an application and the classes that it uses into a bundle. */
 public final class ApplicationBundle {
-    /** Named by text, because the OSGi API that it needs is only in the container. */
+    /** Named by text, because the OSGi API that they need is only in the container. */
     private static final String COMPONENT = ApplicationBundle.class.getPackageName() + ".KarafComponent";
+
+    private static final String ACTIVATOR = ApplicationBundle.class.getPackageName() + ".ManyQueuesActivator";
 
     private static final List<Class<?>> USED = List.of(
             Application.class,
@@ -43,27 +45,42 @@ public final class ApplicationBundle {
 
     /** Writes a bundle whose component uses the given queue. */
     public static void write(Path file, String queue) throws IOException {
+        try (JarOutputStream jar = open(file, "Service-Component", "OSGI-INF/bench.xml")) {
+            addClasses(jar, COMPONENT, USED);
+            jar.putNextEntry(new JarEntry("OSGI-INF/bench.xml"));
+            jar.write(DESCRIPTOR.formatted(queue, COMPONENT).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Writes the bundle of {@link ManyQueuesActivator}. */
+    public static void writeManyQueues(Path file) throws IOException {
+        try (JarOutputStream jar = open(file, "Bundle-Activator", ACTIVATOR)) {
+            addClasses(jar, ACTIVATOR, List.of(CommandLoop.class));
+        }
+    }
+
+    private static JarOutputStream open(Path file, String header, String value) throws IOException {
         Manifest manifest = new Manifest();
         Attributes headers = manifest.getMainAttributes();
         headers.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         headers.putValue("Bundle-ManifestVersion", "2");
         headers.putValue("Bundle-SymbolicName", "bench");
-        headers.putValue("Import-Package", "io.ngrid.api,io.ngrid.spi.view,org.osgi.framework");
-        headers.putValue("Service-Component", "OSGI-INF/bench.xml");
-        List<String> names = new ArrayList<>(List.of(COMPONENT));
-        USED.stream()
+        headers.putValue("Import-Package", "io.ngrid.api,io.ngrid.spi.view,javax.management,org.osgi.framework");
+        headers.putValue(header, value);
+        return new JarOutputStream(Files.newOutputStream(file), manifest);
+    }
+
+    private static void addClasses(JarOutputStream jar, String main, List<Class<?>> used) throws IOException {
+        List<String> names = new ArrayList<>(List.of(main));
+        used.stream()
                 .flatMap(type -> List.of(type.getNestMembers()).stream())
                 .forEach(type -> names.add(type.getName()));
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file), manifest)) {
-            for (String name : names) {
-                String entry = name.replace('.', '/') + ".class";
-                try (InputStream in = ApplicationBundle.class.getResourceAsStream("/" + entry)) {
-                    jar.putNextEntry(new JarEntry(entry));
-                    Objects.requireNonNull(in, entry).transferTo(jar);
-                }
+        for (String name : names) {
+            String entry = name.replace('.', '/') + ".class";
+            try (InputStream in = ApplicationBundle.class.getResourceAsStream("/" + entry)) {
+                jar.putNextEntry(new JarEntry(entry));
+                Objects.requireNonNull(in, entry).transferTo(jar);
             }
-            jar.putNextEntry(new JarEntry("OSGI-INF/bench.xml"));
-            jar.write(DESCRIPTOR.formatted(queue, COMPONENT).getBytes(StandardCharsets.UTF_8));
         }
     }
 }
