@@ -15,6 +15,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.LogEntries;
+import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.transport.TransportOptions;
@@ -137,12 +138,22 @@ class FramesTest {
     void skipsUnknownTrailingFields(@ForAll long seed, @ForAll @Size(max = 40) byte[] more) {
         for (Frame frame : allFrames(seed)) {
             byte[] whole = encode(frame);
-            byte[] body = body(whole);
+            byte[] body = inLatestVersion(frame, body(whole));
             byte[] longer = Arrays.copyOf(body, body.length + more.length);
             System.arraycopy(more, 0, longer, body.length, more.length);
             longer[frame instanceof Handshake ? 8 : 0]++;
             assertSame(decode(frame(whole[4], longer)).get(0), frame);
         }
+    }
+
+    /** A heartbeat without a memory limit is written in version 2, but every later version has that field. */
+    private static byte[] inLatestVersion(Frame frame, byte[] body) {
+        if (!(frame instanceof Frame.Payload payload && payload.message() instanceof Heartbeat) || body[0] != 2) {
+            return body;
+        }
+        byte[] withoutLimit = Arrays.copyOf(body, body.length + 1);
+        withoutLimit[0] = 3;
+        return withoutLimit;
     }
 
     @Property(tries = 300)
