@@ -52,7 +52,7 @@ public class ShellCase extends KarafTestSupport {
 
     @Test
     public void statusShowsTheNode() throws Exception {
-        assertEquals("Property | Value", shell().succeed("ngrid:status").get(0));
+        assertEquals(List.of("Property", "Value"), row("ngrid:status", "Property"));
         assertTrue(row("ngrid:status", "Node").get(1).matches("node-1 at 127\\.0\\.0\\.1:\\d+"));
         assertEquals(List.of("Writes", "accepted"), row("ngrid:status --no-format", "Writes"));
         assertEquals(List.of("Leader", "node-1"), row("ngrid:status --no-format", "Leader"));
