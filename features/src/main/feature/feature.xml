@@ -3,6 +3,11 @@
 
   <feature name="ngrid" version="${project.version}" description="Durable replicated queues and maps: node, configuration, shell commands">
     <feature version="${project.version}">ngrid-core</feature>
+    <config name="org.apache.aries.jmx.framework.StateConfig">
+      # Added by NGrid, which registers a service for each queue and map. If this is true, each registration and removal
+      # lists all services for a JMX notification, and a start or stop with thousands of queues takes minutes.
+      attributeChangeNotificationEnabled = false
+    </config>
     <!-- Outside the conditional, because the KAR omits a conditional configfile. -->
     <configfile finalname="${karaf.etc}/io.ngrid.node.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/node</configfile>
     <configfile finalname="${karaf.etc}/io.ngrid.queue-default.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/queue-default</configfile>

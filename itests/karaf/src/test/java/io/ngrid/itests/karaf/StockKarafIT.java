@@ -1,6 +1,7 @@
 package io.ngrid.itests.karaf;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNull;
 
@@ -51,6 +52,20 @@ public class StockKarafIT extends KarafTestSupport {
             assertNull(findBundleByName("io.ngrid.node"));
             await("threads have ended").atMost(Containers.TIMEOUT).until(StockKarafIT::threads, List::isEmpty);
         }
+    }
+
+    /** Otherwise Aries JMX lists all services for each registration, which takes quadratic time with many queues. */
+    @Test
+    public void installationDisablesTheListOfServicesInNotifications() throws Exception {
+        installKar();
+        installAndAssertFeature("ngrid");
+
+        assertEquals(
+                "false",
+                configurationAdmin
+                        .getConfiguration("org.apache.aries.jmx.framework.StateConfig", null)
+                        .getProperties()
+                        .get("attributeChangeNotificationEnabled"));
     }
 
     private static List<String> threads() {
