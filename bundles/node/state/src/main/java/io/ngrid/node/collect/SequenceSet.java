@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lengths the length of each run, by its first sequence
  */
-public record SequenceSet(SequenceTree<Long> lengths) {
-    public static final SequenceSet NONE =
-            new SequenceSet(SequenceTree.empty(SequenceTree.Aggregator.sum(Long::longValue)));
+public record SequenceSet(PackedMap<Long> lengths) {
+    public static final SequenceSet NONE = new SequenceSet(new PackedMap<>(RowLayout.NUMBERS));
 
     /** The number of sequences. */
     public long count() {
@@ -20,6 +19,10 @@ public record SequenceSet(SequenceTree<Long> lengths) {
 
     public boolean isEmpty() {
         return lengths.isEmpty();
+    }
+
+    public long memoryBytes() {
+        return lengths.memoryBytes();
     }
 
     /** The highest sequence plus 1; 0 if the set is empty. */
@@ -49,7 +52,22 @@ public record SequenceSet(SequenceTree<Long> lengths) {
 
     /** The sequence at a zero-based position; {@link Long#MAX_VALUE} if there are too few. */
     public long at(long position) {
-        return lengths.memberAt(position);
+        if (position >= count()) {
+            return Long.MAX_VALUE;
+        }
+        // The run that contains the position starts at the highest sequence that has at most so many members in earlier
+        // runs.
+        long low = ceiling(0);
+        long high = lastRun();
+        while (low < high) {
+            long middle = high - (high - low) / 2;
+            if (lengths.sumBelow(middle) <= position) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low + position - lengths.sumBelow(low);
     }
 
     /** Adds a range, which must be disjoint from the set. */
@@ -57,7 +75,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         if (count == 0) {
             return this;
         }
-        SequenceTree<Long> changed = lengths;
+        PackedMap<Long> changed = lengths;
         long from = first;
         long end = first + count;
         Node<Long> before = lengths.floor(first);
@@ -79,8 +97,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         }
         Node<Long> run = found(lengths.floor(first));
         long end = run.key + run.value;
-        SequenceTree<Long> changed =
-                first == run.key ? lengths.without(run.key) : lengths.with(run.key, first - run.key);
+        PackedMap<Long> changed = first == run.key ? lengths.without(run.key) : lengths.with(run.key, first - run.key);
         if (first + count < end) {
             changed = changed.with(first + count, end - first - count);
         }

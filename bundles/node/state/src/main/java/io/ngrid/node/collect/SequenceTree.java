@@ -36,7 +36,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
             return subtree != null ? subtree.aggregate : sum ? 0 : Long.MAX_VALUE;
         }
 
-        private long combine(long left, long right) {
+        long combine(long left, long right) {
             return sum ? left + right : Math.min(left, right);
         }
     }
@@ -55,7 +55,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         public final long key;
         public final V value;
 
-        private Node(long key, V value, long aggregate) {
+        Node(long key, V value, long aggregate) {
             super(aggregate);
             this.key = key;
             this.value = value;
@@ -145,6 +145,11 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
      */
     public SequenceTree<V> editing(@Nullable Object editor) {
         return new SequenceTree<>(aggregator, root, size, editor);
+    }
+
+    @Nullable
+    Object editor() {
+        return editor;
     }
 
     public @Nullable V get(long key) {
@@ -240,24 +245,21 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return branch.secondary;
     }
 
-    /**
-     * Treats each entry as a range that starts at its key and has its number as length, and returns the member of all ranges at a
-     * zero-based position; {@link Long#MAX_VALUE} if there are too few. Requires a sum as the aggregate.
-     */
-    public long memberAt(long position) {
+    /** The sum of the numbers of the entries with lower keys. Requires a sum as the aggregate. */
+    long sumBelow(long key) {
+        long sum = 0;
         Subtree at = root;
-        if (at == null || position >= at.aggregate) {
-            return Long.MAX_VALUE;
-        }
-        long left = position;
-        while (at instanceof Branch branch) {
-            int slot = 0;
-            while (left >= branch.children[slot].aggregate) {
-                left -= branch.children[slot++].aggregate;
+        while (at instanceof Branch branch && branch.covers(key)) {
+            int bit = bit(key, branch.shift);
+            for (int slot = branch.slot(bit) - 1; slot >= 0; slot--) {
+                sum += branch.children[slot].aggregate;
             }
-            at = branch.children[slot];
+            at = (branch.present & bit) == 0 ? null : branch.children[branch.slot(bit)];
         }
-        return node(at).key + left;
+        if (at == null) {
+            return sum;
+        }
+        return (at instanceof Branch branch ? branch.sample : node(at).key) < key ? sum + at.aggregate : sum;
     }
 
     public SequenceTree<V> with(long key, V value) {

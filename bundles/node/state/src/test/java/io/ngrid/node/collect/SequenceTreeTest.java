@@ -78,12 +78,10 @@ class SequenceTreeTest {
 
     private static void assertSameMembers(SequenceTree<Long> tree, Map<Long, Long> expected) {
         assertThat(tree).extracting(SequenceTreeTest::entry).containsExactlyElementsOf(expected.entrySet());
-        long position = 0;
-        for (Map.Entry<Long, Long> range : expected.entrySet()) {
-            for (long i = 0; i < range.getValue(); i++) {
-                assertThat(tree.memberAt(position++)).isEqualTo(range.getKey() + i);
-            }
+        long sum = 0;
+        for (Map.Entry<Long, Long> entry : expected.entrySet()) {
+            assertThat(tree.sumBelow(entry.getKey())).isEqualTo(sum);
+            sum += entry.getValue();
         }
-        assertThat(tree.memberAt(position)).isEqualTo(Long.MAX_VALUE);
     }
 }
