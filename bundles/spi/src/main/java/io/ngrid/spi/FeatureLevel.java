@@ -88,6 +88,9 @@ public final class FeatureLevel {
     /** Nodes report their memory limit, and one budget in bytes replaces the limits on the numbers of elements and keys. */
     public static final int MEMORY_BUDGET = 10;
 
+    /** Checkpoints store the state of elements in packed form, and the reasons of new dead letters are in the body store. */
+    public static final int COMPACT_STATE = 10;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 10;
 

@@ -13,8 +13,11 @@ import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +39,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
     private record Element(long queue, long sequence) {}
 
     private final InvariantMonitor monitor;
+    private final ReasonMonitor reasons;
     private final List<GridState> states = new ArrayList<>(List.of(GridState.EMPTY));
     private final Map<Element, Long> values = new HashMap<>();
     private final Map<Long, Long> writtenAt = new HashMap<>();
@@ -49,6 +53,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     StateMonitor(InvariantMonitor monitor) {
         this.monitor = monitor;
+        this.reasons = new ReasonMonitor(monitor);
     }
 
     @Override
@@ -66,6 +71,9 @@ final class StateMonitor implements LogMonitor.CommitListener {
             states.add(applied.state());
             applied.bodies()
                     .forEach(change -> change.forEachNew((queue, sequence, body) -> {
+                        if (queue != QueueState.createdOf(queue)) {
+                            return; // the reason of a dead letter
+                        }
                         long value = Values.decode(Envelope.payload(body));
                         values.put(new Element(queue, sequence), value);
                         writtenAt.putIfAbsent(value, entry.index());
@@ -80,6 +88,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
             }
             monitor.deliveries.afterApply(applied.state());
             if (lostStates.isEmpty()) {
+                reasons.afterApply(applied);
                 monitor.elements.afterApply(applied.state());
                 monitor.keys.afterApply(applied.state());
                 monitor.locks.afterApply(applied.state());
@@ -204,7 +213,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
                             && (!deep
                                     || state.equals(expected)
                                             && state.hashCode() == expected.hashCode()
-                                            && Arrays.equals(bytes(state), bytes(expected))),
+                                            && hasEqualCheckpoint(state, expected)),
                     "[R6]",
                     () -> node + " has a different state at index " + index + ": " + state + ", expected " + expected);
         }
@@ -220,6 +229,19 @@ final class StateMonitor implements LogMonitor.CommitListener {
             fingerprint = ((fingerprint * 31 + map.bytes()) * 31 + map.puts()) * 31 + map.removes();
         }
         return fingerprint * 31 + state.sessions().size();
+    }
+
+    /** Packed checkpoints of equal states can have different bytes. */
+    private static boolean hasEqualCheckpoint(GridState state, GridState expected) {
+        byte[] checkpoint = bytes(state);
+        try {
+            return Arrays.equals(checkpoint, bytes(expected))
+                    || (state.level() >= FeatureLevel.COMPACT_STATE
+                            && StateCodec.read(new DataInputStream(new ByteArrayInputStream(checkpoint)))
+                                    .equals(expected));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static byte[] bytes(GridState state) {

@@ -292,7 +292,7 @@ public final class Mutants {
                     .and(LOOP + "leader/WriteSequencer.java", "else if (!write.resent()", "else if (true"),
             Mutant.of("32", "clear keeps the newest element", STATE + "QueueExecution.java", """
                             if (queue.totalSize() > 0) {
-                                release(queue);
+                                execution.releaseAll(queue);
                                 execution.store(queue, queue.cleared());
                     """, """
                             if (queue.size() > 1) {
@@ -422,7 +422,11 @@ public final class Mutants {
                     .and(
                             STATE + "queue/QueueCodec.java",
                             "block.varint(deliveries.records().size());",
-                            "block.varint(0);"),
+                            "block.varint(0);")
+                    .and(
+                            STATE + "queue/QueueCodec.java",
+                            "PackedMapCodec.write(out, deliveries.records().others());",
+                            "PackedMapCodec.write(out, Records.NONE.others());"),
             Mutant.of(
                     "66",
                     "a delivery does not increment the attempts",
@@ -581,6 +585,12 @@ public final class Mutants {
                     STATE + "MemoryLimits.java",
                     "return ample ? null : budget.rejection(state, footprint);",
                     "return null;"),
+            Mutant.of(
+                    "100",
+                    "the reason of a removed dead letter stays on disk",
+                    STATE + "Execution.java",
+                    "bodies.add(new BodyChange.Release(key, first, last))",
+                    "{}"),
             Mutant.of(
                     "49",
                     "half of a batch is skipped if not all offers fit",

@@ -23,6 +23,7 @@ import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.PendingReasons;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -319,7 +320,9 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
         } else if (request instanceof Request.Write write) {
             return handle(write);
         } else if (request instanceof Request.Read read) {
-            Answer answer = state.query(read.query());
+            Answer partial = state.query(read.query());
+            PendingReasons reasons = PendingReasons.of(state, read.query(), partial);
+            Answer answer = reasons == null ? partial : reasons.completed(bodies(reasons.key(), reasons.numbers()));
             List<byte[]> found = answer instanceof Answer.WithBodies elements
                     ? bodies(elements.queue(), elements.sequences())
                     : List.of();

@@ -64,6 +64,9 @@ public final class ClusterBootstrap {
             if (queue.totalSize() > 0) {
                 bodies.put(queue.created(), sink -> grid.bodies(queue.created(), sink));
             }
+            if (queue.totalSize() > 0 && queue.nextReason() > 1) {
+                bodies.put(queue.reasonsKey(), sink -> grid.reasons(queue, sink));
+            }
         }
         storage.create(
                 directory,

@@ -3,10 +3,10 @@ package io.ngrid.node.backup;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.collect.RangeConsumer;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.ApplyResult;
-import io.ngrid.node.state.BodyChange;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.checkpoint.StateCodec;
@@ -26,11 +26,9 @@ import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +41,14 @@ import org.jspecify.annotations.Nullable;
 public final class SavedGrid implements AutoCloseable {
     private final SavedState files;
     private final GridState checkpoint;
-    private final Map<Long, TreeMap<Long, byte[]>> replayed = new HashMap<>();
+    private final SavedBodies bodies;
     private final Map<GridState, Map<Long, List<QueueState>>> byCreation = new IdentityHashMap<>();
     private GridState state;
     private @Nullable CorruptionException logCorruption;
 
     private SavedGrid(SavedState files, GridState checkpoint) {
         this.files = files;
+        this.bodies = new SavedBodies(files);
         this.checkpoint = checkpoint;
         this.state = checkpoint;
     }
@@ -103,15 +102,7 @@ public final class SavedGrid implements AutoCloseable {
 
     private void apply(LogEntry entry) {
         ApplyResult applied = state.apply(entry);
-        for (BodyChange change : applied.bodies()) {
-            change.forEachNew((queue, sequence, body) ->
-                    replayed.computeIfAbsent(queue, number -> new TreeMap<>()).put(sequence, body));
-            if (change instanceof BodyChange.Release release) {
-                replayed.getOrDefault(release.queue(), new TreeMap<>())
-                        .subMap(release.first(), true, release.last(), true)
-                        .clear();
-            }
-        }
+        applied.bodies().forEach(bodies::replay);
         state = applied.state();
     }
 
@@ -162,9 +153,9 @@ public final class SavedGrid implements AutoCloseable {
                 continue; // counted with its source queue
             }
             long checkpointTail = before(queue).tail();
-            long offered = count(ranges(state, queue.created()), checkpointTail, Long.MAX_VALUE);
-            long taken = count(ranges(checkpoint, queue.created()), 0, checkpointTail)
-                    - count(ranges(state, queue.created()), 0, checkpointTail);
+            long offered = count(state, queue.created(), checkpointTail, Long.MAX_VALUE);
+            long taken = count(checkpoint, queue.created(), 0, checkpointTail)
+                    - count(state, queue.created(), 0, checkpointTail);
             if (offered > 0) {
                 notes.add("queue " + queue.settings().name() + ": its last " + offered + " elements were offered"
                         + where);
@@ -195,41 +186,45 @@ public final class SavedGrid implements AutoCloseable {
 
     /** Streams the bodies of a queue in order. */
     void bodies(QueueState queue, SavedState.BodySink sink) {
-        TreeMap<Long, Long> ranges = new TreeMap<>();
-        queue.forEachRange(ranges::put);
-        bodies(queue.created(), ranges, sink);
+        bodies(queue.created(), List.of(queue), sink);
     }
 
     /** Streams the bodies of a queue and its dead-letter queue, which share one store, in order. */
     void bodies(long created, SavedState.BodySink sink) {
-        bodies(created, ranges(state, created), sink);
+        bodies(created, queuesOfStore(state, created), sink);
     }
 
-    private void bodies(long created, TreeMap<Long, Long> ranges, SavedState.BodySink sink) {
+    private void bodies(long created, List<QueueState> queues, SavedState.BodySink sink) {
         long checkpointTail = 1;
         for (QueueState queue : queuesOfStore(state, created)) {
             if (queue.origin() == null) {
                 checkpointTail = before(queue).tail();
             }
         }
-        TreeMap<Long, Long> saved = new TreeMap<>(ranges.headMap(checkpointTail));
-        long lastSaved = checkpointTail - 1;
-        saved.replaceAll((first, last) -> Math.min(last, lastSaved));
-        files.bodies(created, saved, sink);
-
-        TreeMap<Long, byte[]> later = replayed.getOrDefault(created, new TreeMap<>());
-        ranges.forEach((first, last) -> {
-            if (last > lastSaved) {
-                later.subMap(Math.max(first, lastSaved + 1), last + 1).forEach(sink::body);
-            }
-        });
+        bodies.read(created, checkpointTail, ranges -> forEachRangeInOrder(queues, ranges), sink);
     }
 
-    /** The sequences in a queue and its dead-letter queue, as inclusive ranges keyed by their start. */
-    private TreeMap<Long, Long> ranges(GridState in, long created) {
-        TreeMap<Long, Long> ranges = new TreeMap<>();
-        queuesOfStore(in, created).forEach(queue -> queue.forEachRange(ranges::put));
-        return ranges;
+    private static void forEachRangeInOrder(List<QueueState> queues, RangeConsumer ranges) {
+        for (long from = 0; from != Long.MAX_VALUE; ) {
+            long first = Long.MAX_VALUE;
+            long end = Long.MAX_VALUE;
+            for (QueueState queue : queues) {
+                long next = queue.elementFrom(from);
+                if (next < first) {
+                    first = next;
+                    end = queue.readyFrom(next) == next ? queue.runEnd(next) : next + 1;
+                }
+            }
+            if (first < end) {
+                ranges.accept(first, end - 1);
+            }
+            from = end;
+        }
+    }
+
+    /** Streams the stored reasons of a dead-letter queue in the order of their numbers [Q32]. */
+    void reasons(QueueState letters, SavedState.BodySink sink) {
+        bodies.read(letters.reasonsKey(), before(letters).nextReason(), letters::forEachReasonRange, sink);
     }
 
     /** A queue and its dead-letter queue. Indexed, because a linear search for each of many queues takes minutes. */
@@ -239,12 +234,14 @@ public final class SavedGrid implements AutoCloseable {
                 .getOrDefault(created, List.of());
     }
 
-    private static long count(TreeMap<Long, Long> ranges, long from, long to) {
-        long count = 0;
-        for (Map.Entry<Long, Long> range : ranges.entrySet()) {
-            count += Math.max(0, Math.min(range.getValue() + 1, to) - Math.max(range.getKey(), from));
+    /** The number of elements of a queue and its dead-letter queue from one sequence up to another. */
+    private long count(GridState in, long created, long from, long to) {
+        long[] count = {0};
+        for (QueueState queue : queuesOfStore(in, created)) {
+            queue.forEachRange((first, last) ->
+                    count[0] += Math.max(0, Math.min(last + 1, to) - Math.max(first, from)));
         }
-        return count;
+        return count[0];
     }
 
     /**
@@ -278,7 +275,7 @@ public final class SavedGrid implements AutoCloseable {
         }
         for (QueueState queue : queues) {
             try {
-                streamTo(queue, selection.nameFor(queue.settings().name()), to);
+                streamTo(queue, selection.nameFor(queue.settings().name()), to, onCorruption);
             } catch (CorruptionException e) {
                 onCorruption.accept(e);
                 producers = List.of();
@@ -295,14 +292,16 @@ public final class SavedGrid implements AutoCloseable {
         to.end();
     }
 
-    private void streamTo(QueueState queue, String name, ContentSink to) {
+    private void streamTo(QueueState queue, String name, ContentSink to, Consumer<CorruptionException> onCorruption) {
         QueueSettings saved = queue.settings();
         boolean renamed = !name.equals(saved.name());
         // A copy cannot share the dead-letter queue of its original.
         QueueSettings settings =
                 renamed ? Settings.QUEUE.renamed(saved.with(saved.deliveries().withDeadLetters(null)), name) : saved;
-        SavedState.BodySink withState =
-                (sequence, body) -> to.element(SavedItems.element(state, queue, sequence, body));
+        QueueState letters = state.deadLettersOf(queue);
+        SavedReasons reasons = new SavedReasons(bodies, letters, before(letters).nextReason(), onCorruption);
+        SavedState.BodySink withState = (sequence, body) ->
+                to.element(SavedItems.element(state, queue, sequence, body, number -> reasons.get(sequence, number)));
         QueueState origin = origin(queue);
         if (queue.origin() == null) {
             to.queue(new ContentSink.Queue(

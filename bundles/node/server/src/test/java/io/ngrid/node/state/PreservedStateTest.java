@@ -40,6 +40,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -154,9 +155,20 @@ class PreservedStateTest {
                                 PreservedState.queue(state).created(),
                                 bodies,
                                 PreservedState.keyed(state).created(),
-                                keyedBodies)),
+                                keyedBodies,
+                                PreservedState.queue(state).reasonsKey(),
+                                reasons(grid, PreservedState.queue(state)),
+                                PreservedState.keyed(state).reasonsKey(),
+                                reasons(grid, PreservedState.keyed(state)))),
                 new Random(1));
         return start("source", 0);
+    }
+
+    private static Consumer<SavedState.BodySink> reasons(TestGrid grid, QueueState queue) {
+        return sink -> grid.state
+                .deadLettersOf(queue)
+                .forEachReasonRange((first, last) -> LongStream.rangeClosed(first, last)
+                        .forEach(number -> sink.body(number, grid.bodies.read(queue.reasonsKey(), number))));
     }
 
     private NodeView start(String id, int port, int... peers) {
@@ -193,6 +205,14 @@ class PreservedStateTest {
                     new TreeMap<>(Map.of(PreservedState.sequence(state, "redriven"), queue.tail() - 1)),
                     (sequence, body) -> bodies.add(TestGrid.text(body)));
             assertThat(bodies).isEqualTo(PreservedState.ELEMENTS);
+            long number =
+                    state.deadLettersOf(queue).recordsFrom(0).next().record().reasonNumber();
+            List<String> reasons = new ArrayList<>();
+            files.bodies(
+                    queue.reasonsKey(),
+                    new TreeMap<>(Map.of(number, number)),
+                    (each, body) -> reasons.add(TestGrid.text(body)));
+            assertThat(reasons).containsExactly("bad \"IBAN\"\n");
             QueueState keyed = PreservedState.keyed(state);
             List<byte[]> wrapped = new ArrayList<>();
             files.bodies(

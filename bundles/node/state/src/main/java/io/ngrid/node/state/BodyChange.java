@@ -2,10 +2,13 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.Slice;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.storage.Bodies;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
-/** A change to the store of element bodies that an entry causes. Queues are identified by their creation index. */
+/** A change to the store of element bodies that an entry causes. Queues are identified by their creation index, and their
+ * reasons by {@link QueueState#reasonsKey}. */
 public sealed interface BodyChange {
     void applyTo(Bodies bodies);
 
@@ -17,6 +20,9 @@ public sealed interface BodyChange {
 
     /** Passes each body that this change adds to the sink. */
     default void forEachNew(Sink sink) {}
+
+    /** Passes each range of bodies that this change releases to the consumer. */
+    default void forEachRelease(Consumer<Release> consumer) {}
 
     /** Adds a body. The store takes ownership of the array. */
     record Put(long queue, long sequence, Slice body) implements BodyChange {
@@ -62,6 +68,25 @@ public sealed interface BodyChange {
         @Override
         public void applyTo(Bodies bodies) {
             bodies.release(queue, first, last);
+        }
+
+        @Override
+        public void forEachRelease(Consumer<Release> consumer) {
+            consumer.accept(this);
+        }
+    }
+
+    /** Releases the bodies and reasons of all elements of a queue. A list of their ranges could take more heap than the queue. */
+    record ReleaseAll(QueueState queue) implements BodyChange {
+        @Override
+        public void applyTo(Bodies bodies) {
+            forEachRelease(release -> release.applyTo(bodies));
+        }
+
+        @Override
+        public void forEachRelease(Consumer<Release> consumer) {
+            queue.forEachRange((first, last) -> consumer.accept(new Release(queue.created(), first, last)));
+            queue.forEachReasonRange((first, last) -> consumer.accept(new Release(queue.reasonsKey(), first, last)));
         }
     }
 }

@@ -240,7 +240,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         int size = queue.sizeOf(sequence);
         DeliveryRecord letter = record.dead(DeliveryAction.truncateReason(reason), now, size);
         execution.store(queue, queue.withoutHeld(sequence));
-        execution.store(letters, letters.ready(sequence, letter));
+        execution.store(letters, letters.ready(sequence, execution.storeReason(letters, letter)));
     }
 
     /** The new dead letters take sequences from the source queue, so that they can be redriven into it. */
@@ -263,7 +263,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             int size = action.bodies().get(i).length;
             DeliveryRecord none = DeliveryRecord.redriven(null)
                     .withOrderingKey(execution.orderingKey(action.bodies().get(i)));
-            letters = letters.ready(first + i, none.dead(DeliveryAction.truncateReason(action.reason()), now, size));
+            DeliveryRecord letter = none.dead(DeliveryAction.truncateReason(action.reason()), now, size);
+            letters = letters.ready(first + i, execution.storeReason(letters, letter));
         }
         execution.put(new BodyChange.PutAll(queue.created(), first, PackedBodies.of(action.bodies())));
         execution.store(execution.deadLetters(queue), letters);

@@ -41,6 +41,9 @@ final class DeliveryQueries {
     }
 
     static Answer letters(GridState state, QueueState queue, Query.DeadLetters query) {
+        if (queue.origin() == null) { // it has none, however many records
+            return new Answer.DeadLetters(List.of());
+        }
         List<Answer.DeadLetter> letters = new ArrayList<>();
         Iterator<RecordedElement> records = queue.recordsFrom(query.sequence());
         while (records.hasNext() && letters.size() < Math.min(query.max(), QueryEvaluator.MAX_ANSWER)) {

@@ -11,7 +11,6 @@ import io.ngrid.node.state.queue.RecordedElement;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 
 /** Lists elements with their delivery state [Q23]. */
 final class ElementQueries {
@@ -21,8 +20,7 @@ final class ElementQueries {
     private ElementQueries() {}
 
     static Answer.Listing list(GridState state, QueueState queue, Query.Listing query) {
-        QueueState letters =
-                queue.deadLetters() == null ? queue : Objects.requireNonNull(state.queue(queue.deadLetters()));
+        QueueState letters = state.deadLettersOf(queue);
         ElementState wanted = query.state();
         long from = query.sequence();
         int max = Math.min(query.max(), QueueAdmin.MAX_PAGE);
@@ -46,7 +44,7 @@ final class ElementQueries {
                         wanted,
                         held.delayed() + held.returned() + held.blocked() == 0 ? Answer.Listing.END : from,
                         max);
-            case IN_FLIGHT -> scan(state, queue, wanted, held.inFlight() == 0 ? Answer.Listing.END : from, max);
+            case IN_FLIGHT -> scan(state, queue, wanted, from, max);
             case DEAD -> scan(state, letters, wanted, letters.origin() == null ? Answer.Listing.END : from, max);
         };
     }
@@ -65,7 +63,8 @@ final class ElementQueries {
     /** Every element that is not ready has a record, and so has every dead letter. */
     private static Answer.Listing scan(GridState state, QueueState queue, ElementState wanted, long from, int max) {
         List<Answer.Item> items = new ArrayList<>();
-        Iterator<RecordedElement> records = queue.recordsFrom(from);
+        Iterator<RecordedElement> records =
+                wanted == ElementState.IN_FLIGHT ? queue.leasesFrom(from) : queue.recordsFrom(from);
         for (int scanned = 0; records.hasNext(); scanned++) {
             RecordedElement next = records.next();
             boolean matches = wanted == ElementState.DEAD || state(next.record()) == wanted;

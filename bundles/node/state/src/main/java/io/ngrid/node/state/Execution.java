@@ -29,6 +29,7 @@ import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.vavr.collection.Map;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -271,6 +272,10 @@ final class Execution implements Action.Executor {
     /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState changed) {
         QueueState after = changed.unblock(now, level >= FeatureLevel.BLOCKED_ELEMENTS);
+        if (after.hasReleasedReasons()) {
+            long key = after.reasonsKey();
+            after = after.releaseReasons((first, last) -> bodies.add(new BodyChange.Release(key, first, last)));
+        }
         if (level >= FeatureLevel.DELIVERIES) {
             expiry = expiry.changed(before, after);
         }
@@ -279,7 +284,7 @@ final class Execution implements Action.Executor {
     }
 
     void delete(QueueState queue) {
-        queueExecution.release(queue);
+        releaseAll(queue);
         expiry = expiry.changed(queue, null);
         queues = queues.remove(queue.settings().name());
         names.addQueue(queue.settings().name());
@@ -313,6 +318,21 @@ final class Execution implements Action.Executor {
 
     void release(QueueState queue, long first, long last) {
         bodies.add(new BodyChange.Release(queue.created(), first, last));
+    }
+
+    void releaseAll(QueueState queue) {
+        bodies.add(new BodyChange.ReleaseAll(queue));
+    }
+
+    /** Moves the reason of a new dead letter to the body store [Q32]. The caller must add the returned record to the queue. */
+    DeliveryRecord storeReason(QueueState letters, DeliveryRecord letter) {
+        String reason = Objects.requireNonNull(letter.deadLetter()).reason();
+        if (level < FeatureLevel.COMPACT_STATE || reason.isEmpty()) {
+            return letter;
+        }
+        long number = letters.nextReason();
+        put(new BodyChange.Put(letters.reasonsKey(), number, Slice.of(reason.getBytes(StandardCharsets.UTF_8))));
+        return letter.withReasonNumber(number);
     }
 
     /** A point to which the execution can be rolled back. */

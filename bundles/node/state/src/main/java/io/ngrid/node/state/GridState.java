@@ -36,6 +36,7 @@ import io.vavr.collection.Map;
 import io.vavr.collection.TreeMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -230,6 +231,11 @@ public record GridState(
         return queues.get(name).getOrNull();
     }
 
+    /** The dead-letter queue of a queue; the queue itself if it is one, or has none. */
+    public QueueState deadLettersOf(QueueState queue) {
+        return queue.deadLetters() == null ? queue : Objects.requireNonNull(queue(queue.deadLetters()));
+    }
+
     public @Nullable MapState map(String name) {
         return maps.get(name).getOrNull();
     }
@@ -278,7 +284,7 @@ public record GridState(
                 mapsMemory);
     }
 
-    /** Evaluates a query. The byte arrays in the answer belong to the state and must not be modified. */
+    /** Evaluates a query. The byte arrays in the answer belong to the state and must not be modified. It may have {@link PendingReasons}. */
     public Answer query(Query query) {
         return QueryEvaluator.answer(this, query);
     }
@@ -326,11 +332,15 @@ public record GridState(
     /**
      * Returns a test for the bodies that the state references: those of queued elements and of stored results [S3].
      *
-     * @param queue the queue's creation index
+     * @param queue the queue's creation index, or the key of its reasons [Q32]
      */
     public LongPredicate liveBodies(long queue) {
+        long created = QueueState.createdOf(queue);
         List<QueueState> existing =
-                queues.values().filter(q -> q.created() == queue).toJavaList(); // a queue and its dead-letter queue
+                queues.values().filter(q -> q.created() == created).toJavaList(); // a queue and its dead-letter queue
+        if (queue != created) {
+            return number -> existing.stream().anyMatch(each -> each.hasReason(number));
+        }
         Set<Long> polled = new HashSet<>();
         for (SessionState session : sessions.values()) {
             for (StoredResults.Run run : session.results().runs()) {

@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.collect.PackedMap;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
@@ -29,7 +30,10 @@ public record QueueBudget(long bytes, String node) {
     /** A single queue reaches its share for receives at 95 % of the budget. */
     private static final int RECEIVE_FACTOR = 19;
 
-    /** An upper bound on the memory that an action adds to the state. */
+    /** The size of an element before it is packed, in addition to {@link #itemBytes}. */
+    private static final int UNPACKED_SIZE_BYTES = 70;
+
+    /** An upper bound on the memory that an action adds to the state, apart from the few entries that it may unpack [Q32]. */
     public static long growth(Footprint footprint) {
         long bytes = 0;
         for (var rest = footprint.uses(); !rest.isEmpty(); rest = rest.tail()) { // on the hot path, so no iterator
@@ -39,18 +43,22 @@ public record QueueBudget(long bytes, String node) {
     }
 
     private static long growth(Use use) {
+        long unpacked = use.kind() == Kind.ELEMENT ? Math.min(use.count(), PackedMap.MAX_RECENT) : 0;
         boolean paged = use.kind() == Kind.LEASE || use.kind() == Kind.REDRIVE;
-        return itemBytes(use.kind()) * (paged ? Math.min(use.count(), DeliveryExecution.MAX_RECEIVE) : use.count());
+        return unpacked * UNPACKED_SIZE_BYTES
+                + itemBytes(use.kind()) * (paged ? Math.min(use.count(), DeliveryExecution.MAX_RECEIVE) : use.count());
     }
 
-    /** The estimates of {@link QueueState#memoryBytes} for items that cannot be packed. */
+    /** The estimates of {@link QueueState#memoryBytes} for items that are not packed, with the ranges that they split. */
     private static long itemBytes(Kind kind) {
         return switch (kind) {
-            case ELEMENT -> 5; // its size, if the queue has a capacity in bytes
+            case ELEMENT -> 12; // its packed size, if the queue has a capacity in bytes
             case DEDUP_KEY -> 48;
-            case DELAY, HISTORY, LEASE, REDRIVE -> 160;
+            case LEASE -> 160;
+            case DELAY, HISTORY -> 200;
             case ORDERING_KEY -> 320;
-            case DEAD_LETTER, POLLED_DEAD_LETTER -> 440;
+            case REDRIVE -> 520;
+            case DEAD_LETTER, POLLED_DEAD_LETTER -> 680; // with its reason, as below level 10
         };
     }
 
@@ -117,7 +125,7 @@ public record QueueBudget(long bytes, String node) {
         }
         boolean replaces = demand.acks >= demand.elements && !demand.kinds.contains(Kind.DEDUP_KEY);
         boolean tracksSizes = queue.settings().deliveries().capacityBytes() != null;
-        long added = demand.bytes - (tracksSizes ? 0 : demand.elements * itemBytes(Kind.ELEMENT));
+        long added = demand.bytes - (tracksSizes ? 0 : demand.sizeBytes);
         return !replaces && used + added > Math.max(minimum, OFFER_FACTOR * (free - growth + demand.bytes - added))
                 ? message(
                         state,
@@ -152,6 +160,7 @@ public record QueueBudget(long bytes, String node) {
     private static final class Demand {
         final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         long bytes;
+        long sizeBytes;
         long elements;
         long acks;
     }
@@ -162,6 +171,7 @@ public record QueueBudget(long bytes, String node) {
             Demand demand = demands.computeIfAbsent(use.queue(), name -> new Demand());
             demand.kinds.add(use.kind());
             demand.bytes += growth(use);
+            demand.sizeBytes += use.kind() == Kind.ELEMENT ? growth(use) : 0;
             demand.elements += use.kind() == Kind.ELEMENT ? use.count() : 0;
         }
         for (DeliveryRef ack : footprint.acks()) {

@@ -173,7 +173,7 @@ final class QueueExecution implements QueueAction.Handler {
                     SavedItems.toRecord(element, now).withOrderingKey(execution.orderingKey(element.body()));
             if (element.deadLetter() != null) {
                 after = after.skip(1);
-                letters = letters.insert(sequence, record);
+                letters = letters.insert(sequence, execution.storeReason(letters, record));
             } else {
                 after = stamped(after, element);
                 after = record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record);
@@ -280,15 +280,10 @@ final class QueueExecution implements QueueAction.Handler {
 
     private Result clear(QueueState queue) {
         if (queue.totalSize() > 0) {
-            release(queue);
+            execution.releaseAll(queue);
             execution.store(queue, queue.cleared());
         }
         return new Result.Done();
-    }
-
-    /** Releases the bodies of all elements. */
-    void release(QueueState queue) {
-        queue.forEachRange((first, last) -> execution.release(queue, first, last));
     }
 
     /** Drops the lowest ready elements. Only the queue references them, so their bodies are released. */

@@ -16,13 +16,19 @@ import io.ngrid.node.state.session.Producers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** Converts between the replicated state and the cluster-independent form used by restore and export [Q22]. */
 public final class SavedItems {
     private SavedItems() {}
 
-    /** Saves an element of a queue or of its dead-letter queue. An in-flight element is saved as ready. */
-    public static SavedElement element(GridState state, QueueState queue, long sequence, byte[] body) {
+    /**
+     * Saves an element of a queue or of its dead-letter queue. An in-flight element is saved as ready.
+     *
+     * @param reasons reads a reason from the body store by its number [Q32]
+     */
+    public static SavedElement element(
+            GridState state, QueueState queue, long sequence, byte[] body, LongFunction<String> reasons) {
         String letters = queue.deadLetters();
         QueueState owner = letters == null || queue.contains(sequence)
                 ? queue
@@ -53,7 +59,7 @@ public final class SavedItems {
                 letter == null
                         ? null
                         : new SavedElement.DeadLetter(
-                                letter.reason(),
+                                letter.reasonNumber() == 0 ? letter.reason() : reasons.apply(letter.reasonNumber()),
                                 Math.min(letter.attempts(), SavedElement.MAX_ATTEMPTS),
                                 Math.min(now - letter.time(), RestoreAction.MAX_NANOS)));
     }

@@ -158,7 +158,7 @@ class DeliveryModelTest {
     private static List<Long> list(TestGrid grid, ElementState state) {
         List<Long> all = new ArrayList<>();
         for (long next = 0; next != Answer.Listing.END; ) {
-            Answer.Listing page = (Answer.Listing) grid.state.query(new Query.Listing("q", state, next, 2));
+            Answer.Listing page = (Answer.Listing) grid.query(new Query.Listing("q", state, next, 2));
             all.addAll(page.sequences());
             next = page.next();
         }

@@ -217,18 +217,32 @@ class ElementTest {
     void listingStopsAtTheScanLimit() {
         create("q", DeliverySettings.UNSET);
         for (int i = 0; i < ElementQueries.MAX_SCAN; i += 1_000) {
+            grid.run(new QueueAction.Offer("q", Collections.nCopies(1_000, new byte[0])));
+            grid.run(new DeliveryAction.Receive("q", 1_000, HOUR));
+        }
+        grid.run(new QueueAction.OfferDelayed("q", List.of(new byte[0]), HOUR));
+        long last = ElementQueries.MAX_SCAN + 1L;
+
+        Answer.Listing first = (Answer.Listing) grid.query(new Query.Listing("q", ElementState.DELAYED, 0, 10));
+        assertThat(first.items()).isEmpty();
+        assertThat(first.next()).isEqualTo(last);
+        Answer.Listing second = (Answer.Listing) grid.query(new Query.Listing("q", ElementState.DELAYED, last, 10));
+        assertThat(second.sequences()).containsExactly(last);
+        assertThat(second.next()).isEqualTo(Answer.Listing.END);
+    }
+
+    @Test
+    void listingOfLeasesSkipsWaitingElements() {
+        create("q", DeliverySettings.UNSET);
+        for (int i = 0; i < ElementQueries.MAX_SCAN; i += 1_000) {
             grid.run(new QueueAction.OfferDelayed("q", Collections.nCopies(1_000, new byte[0]), HOUR));
         }
         grid.run(offer("q", "a"));
         long last = receive().sequence();
 
-        Answer.Listing first = (Answer.Listing) grid.state.query(new Query.Listing("q", ElementState.IN_FLIGHT, 0, 10));
-        assertThat(first.items()).isEmpty();
-        assertThat(first.next()).isEqualTo(last);
-        Answer.Listing second =
-                (Answer.Listing) grid.state.query(new Query.Listing("q", ElementState.IN_FLIGHT, last, 10));
-        assertThat(second.sequences()).containsExactly(last);
-        assertThat(second.next()).isEqualTo(Answer.Listing.END);
+        Answer.Listing listing = (Answer.Listing) grid.query(new Query.Listing("q", ElementState.IN_FLIGHT, 0, 10));
+        assertThat(listing.sequences()).containsExactly(last);
+        assertThat(listing.next()).isEqualTo(Answer.Listing.END);
     }
 
     private void assertRejected(Action action, String message) {
@@ -264,7 +278,7 @@ class ElementTest {
     }
 
     private Answer.Item item(String queue, long sequence) {
-        return ((Answer.Listing) grid.state.query(new Query.Listing(queue, null, sequence, 1)))
+        return ((Answer.Listing) grid.query(new Query.Listing(queue, null, sequence, 1)))
                 .items()
                 .get(0);
     }

@@ -93,6 +93,12 @@ final class LiveBodies implements Bodies {
                     }
                 }
             });
+            queue.recordsFrom(0).forEachRemaining(element -> {
+                long number = element.record().reasonNumber();
+                if (number != 0 && !references.add(queue.reasonsKey() + "/" + number)) {
+                    throw new AssertionError("two dead letters have reason " + number);
+                }
+            });
         }
         for (SessionState session : state.sessions().values()) {
             for (StoredResults.Run run : session.results().runs()) {

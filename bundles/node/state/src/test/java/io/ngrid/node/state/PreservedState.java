@@ -84,6 +84,7 @@ final class PreservedState {
             "GridState.sessions",
             "GridState.ended",
             "GridState.hash",
+            "GridState.mapsMemory",
             "QueueState.created",
             "QueueState.head",
             "QueueState.tail",
@@ -91,6 +92,7 @@ final class PreservedState {
             "MapState.created",
             "MapState.history",
             "Producer.index",
+            "OrderingKeys.alone",
             "OrderingKeys.released",
             "OrderingKeys.arrivals");
 
@@ -175,7 +177,11 @@ final class PreservedState {
             same("DeliveryRecord.node", s -> element(s, "dead").node(), "node-1"),
             same("DeliveryRecord.ttlExempt", s -> element(s, "redriven").ttlExempt(), true),
             same("DeliveryRecord.deadLetter", s -> element(s, "redriven").deadLetter(), "null"),
-            same("DeadLetter.reason", s -> element(s, "dead").deadLetter().reason(), "bad \"IBAN\"\n"),
+            same("DeadLetter.reason", s -> element(s, "dead").deadLetter().reason(), ""),
+            same(
+                    "DeadLetter.reasonNumber",
+                    s -> letters(s).hasReason(element(s, "dead").reasonNumber()),
+                    true),
             same("DeadLetter.time", s -> left(s, element(s, "dead").deadLetter().time()), -10),
             same("DeadLetter.attempts", s -> element(s, "dead").deadLetter().attempts(), 1),
             same("DeadLetter.size", s -> element(s, "dead").deadLetter().size(), 4),

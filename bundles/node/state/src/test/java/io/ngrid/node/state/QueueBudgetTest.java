@@ -35,6 +35,7 @@ class QueueBudgetTest {
 
     private enum Item {
         DELAYED(i -> new QueueAction.OfferDelayed("q", List.of(BODY), HOUR + i * 20_000_000L)),
+        SIZED(i -> new QueueAction.Offer("sized", Collections.nCopies(i == 1 ? 3_000 : 1, new byte[128 + i % 128]))),
         DEDUPLICATED(i -> new QueueAction.OfferWith("q", BODY, new UUID(i, i), 0)),
         ORDERED_BY_FEW_KEYS(i -> ordered("key-" + i % 10)),
         ORDERED_BY_DISTINCT_KEYS(i -> ordered("key-" + i)),
@@ -64,6 +65,8 @@ class QueueBudgetTest {
             grid.run(new CatalogAction.CreateQueue(
                     QueueSettings.of(name, "bytes").with(DeliverySettings.UNSET.withMaxDeliveries(1))));
         }
+        grid.run(new CatalogAction.CreateQueue(
+                QueueSettings.of("sized", "bytes").with(DeliverySettings.UNSET.withCapacityBytes(1L << 40))));
         run = new DryRun(grid.state);
     }
 
@@ -118,8 +121,8 @@ class QueueBudgetTest {
         for (int i = 0; i < 5_000; i++) {
             bound += MemoryLimits.growth(item.action.apply(i));
             run.execute(item.action.apply(i));
+            assertThat(used()).isLessThanOrEqualTo(bound); // after each, because packing later hides an excess
         }
-        assertThat(used()).isLessThanOrEqualTo(bound);
     }
 
     /** At a hundredth of the size. The serial collector leaves 990 MiB of a 1 GiB heap, which makes a budget of 555 MiB. */

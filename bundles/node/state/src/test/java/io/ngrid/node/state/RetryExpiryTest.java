@@ -39,7 +39,7 @@ class RetryExpiryTest {
         assertThat(counts.expired())
                 .as("the elements that no consumer attempted")
                 .isEqualTo(2);
-        assertThat(((Answer.DeadLetters) grid.state.query(new Query.DeadLetters("q.dlq", 0, 9)))
+        assertThat(((Answer.DeadLetters) grid.query(new Query.DeadLetters("q.dlq", 0, 9)))
                         .letters()
                         .get(0)
                         .reason())

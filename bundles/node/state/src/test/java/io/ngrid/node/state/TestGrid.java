@@ -4,11 +4,13 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.lock.Locks;
@@ -175,6 +177,17 @@ public final class TestGrid {
 
     static String text(byte @Nullable [] bytes) {
         return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Answers a query as the leader does, with the stored reasons. */
+    Answer query(Query query) {
+        Answer answer = state.query(query);
+        PendingReasons reasons = PendingReasons.of(state, query, answer);
+        return reasons == null
+                ? answer
+                : reasons.completed(reasons.numbers().stream()
+                        .map(number -> bodies.read(reasons.key(), number))
+                        .toList());
     }
 
     /** The bodies that a poll result references. */

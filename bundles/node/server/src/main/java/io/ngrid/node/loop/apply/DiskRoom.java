@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.apply;
 
+import java.util.Iterator;
 import java.util.Map;
 
 /**
@@ -8,15 +9,16 @@ import java.util.Map;
  * @param availableBytes the space that can be used before the disk counts as full; negative if it does
  * @param lowBytes the free space below which the disk counts as full [D3]
  * @param stepBytes how much atomic steps that free space may add until the next measurement
- * @param queues the size of each queue's files by creation index, largest first
+ * @param queues the size of the files under each key of the body store, largest first
  */
 public record DiskRoom(long availableBytes, long lowBytes, long stepBytes, Map<Long, Long> queues) {
     /** Before the first measurement. */
     public static final DiskRoom UNKNOWN = new DiskRoom(Long.MAX_VALUE / 2, 0, 0, Map.of());
 
-    /** The size of the largest queue. */
+    /** An upper bound on the size of the largest queue. Each has two keys, for its bodies and for its reasons [Q32]. */
     public long largestBytes() {
-        return queues.isEmpty() ? 0 : queues.values().iterator().next();
+        Iterator<Long> sizes = queues.values().iterator();
+        return (sizes.hasNext() ? sizes.next() : 0) + (sizes.hasNext() ? sizes.next() : 0);
     }
 
     /** The size up to which a queue is within its share, however little space is left. */

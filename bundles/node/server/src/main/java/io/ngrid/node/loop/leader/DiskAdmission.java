@@ -96,11 +96,15 @@ final class DiskAdmission {
         QueueState source = origin == null ? null : state.queue(origin);
         long elements =
                 queue.totalSize() + (source == null ? state.counts(queue).dead() : source.totalSize());
-        return Math.max(0, diskBytes(queue) / Math.max(1, elements) - ITEM_BYTES);
+        return Math.max(0, bodyBytes(queue) / Math.max(1, elements) - ITEM_BYTES);
+    }
+
+    private long diskBytes(QueueState queue) {
+        return bodyBytes(queue) + room.queues().getOrDefault(queue.reasonsKey(), 0L);
     }
 
     /** A queue shares its creation index, and its files, with its dead-letter queue. */
-    private long diskBytes(QueueState queue) {
+    private long bodyBytes(QueueState queue) {
         return room.queues().getOrDefault(queue.created(), 0L);
     }
 

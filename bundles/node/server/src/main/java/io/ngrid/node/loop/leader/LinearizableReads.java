@@ -98,7 +98,7 @@ final class LinearizableReads {
             remove(pending, read);
             Query query = read.query();
             GridState current = query.isTimeDependent() ? state.at(log.time()) : state;
-            responses.send(pending.from, read, current.query(query), pending.index);
+            responses.answer(pending.from, read, current, pending.index);
         }
     }
 

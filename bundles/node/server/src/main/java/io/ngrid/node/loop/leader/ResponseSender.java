@@ -6,8 +6,11 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.PendingReasons;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.StorageException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -158,17 +161,38 @@ final class ResponseSender {
     }
 
     /**
-     * Answers a read.
+     * Answers a read from a state.
      *
      * @param index the commit index that was recorded for the read [L1]
      */
-    void send(Member to, Request.Read read, Answer answer, long index) {
-        if (answer instanceof Answer.WithBodies elements
+    void answer(Member to, Request.Read read, GridState state, long index) {
+        Answer answer = state.query(read.query());
+        PendingReasons reasons = PendingReasons.of(state, read.query(), answer);
+        if (reasons != null) {
+            enqueue(to, queue -> sendWithReasons(queue, read, reasons, index));
+        } else if (answer instanceof Answer.WithBodies elements
                 && !elements.sequences().isEmpty()) {
             enqueue(to, queue -> sendElements(queue, read, elements));
         } else {
             out.respond(to, new Response.Answered(read.read(), answer, List.of(), index));
         }
+    }
+
+    /** Reads all reasons of the answer, whose number and length are bounded [Q32]. */
+    private void sendWithReasons(NodeQueue queue, Request.Read read, PendingReasons reasons, long index) {
+        bodies.read(
+                reasons.key(),
+                reasons.numbers(),
+                Long.MAX_VALUE,
+                found -> {
+                    Answer answer = reasons.completed(found);
+                    if (answer instanceof Answer.WithBodies elements) {
+                        sendElements(queue, read, elements);
+                    } else {
+                        queue.respond(new Response.Answered(read.read(), answer, List.of(), index), () -> {});
+                    }
+                },
+                e -> readFailed(queue, read, e));
     }
 
     private void sendElements(NodeQueue queue, Request.Read read, Answer.WithBodies elements) {
@@ -179,15 +203,16 @@ final class ResponseSender {
                 found -> {
                     queue.respond(new Response.Answered(read.read(), elements.first(found.size()), found), () -> {});
                 },
-                e -> {
-                    if (e instanceof CorruptionException) {
-                        throw e; // [D2]; a body that was merely released is not corruption
-                    }
-                    queue.respond(
-                            new Response.NotAnswered(
-                                    read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage())),
-                            () -> {});
-                });
+                e -> readFailed(queue, read, e));
+    }
+
+    private static void readFailed(NodeQueue queue, Request.Read read, StorageException e) {
+        if (e instanceof CorruptionException) {
+            throw e; // [D2]; a body that was merely released is not corruption
+        }
+        queue.respond(
+                new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage())),
+                () -> {});
     }
 
     private void enqueue(Member to, Consumer<NodeQueue> answer) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /** How the limits of [Q33] and [Q34] treat operations in flight, and elements of different sizes. */
 class WriteAdmissionTest {
     private static final long MIB = 1 << 20;
+    private static final long BUDGET = MIB / 4;
 
     /** The creation index of queue {@code q}. */
     private static final long Q = 3;
@@ -80,23 +81,23 @@ class WriteAdmissionTest {
     @Test
     void operationsInFlightStayWithinTheBudget() {
         run(new QueueAction.Offer("q", Collections.nCopies(100_000, new byte[0])));
-        script.requests.limits(new QueueBudget(MIB, "node-1"), DiskRoom.UNKNOWN);
+        script.requests.limits(new QueueBudget(BUDGET, "node-1"), DiskRoom.UNKNOWN);
         assertThat(run(receives(1_000)))
                 .isNotEmpty()
                 .allMatch(message -> message.contains("no memory left for receives"));
-        assertThat(script.state().queuesMemory().bytes()).isBetween(MIB * 95 / 100, MIB);
+        assertThat(script.state().queuesMemory().bytes()).isBetween(BUDGET * 95 / 100, BUDGET);
     }
 
     @Test
     void batchesStayWithinTheBudgetAndInOrder() {
         run(new QueueAction.Offer("q", Collections.nCopies(100_000, new byte[0])));
-        script.requests.limits(new QueueBudget(MIB, "node-1"), DiskRoom.UNKNOWN);
+        script.requests.limits(new QueueBudget(BUDGET, "node-1"), DiskRoom.UNKNOWN);
         int before = script.proposed().size();
         for (int i = 0; i < 50; i++) {
             script.writeBatch(sequence + 1 + 10L * i, receives(10));
         }
         assertThat(commitAll()).isNotEmpty();
-        assertThat(script.state().queuesMemory().bytes()).isBetween(MIB * 95 / 100, MIB);
+        assertThat(script.state().queuesMemory().bytes()).isBetween(BUDGET * 95 / 100, BUDGET);
         List<Long> proposed = script.proposed().stream()
                 .skip(before)
                 .flatMapToLong(command -> command instanceof Command.Batch batch
@@ -120,6 +121,14 @@ class WriteAdmissionTest {
                 .containsExactly(
                         "storage full for queue q: with its dead letters it takes 100000 MiB on the leader's disk, and the last"
                                 + " 1024 MiB are kept for other queues. Consume or purge its elements and dead letters, or free disk space");
+    }
+
+    @Test
+    void reasonsCountTowardsTheDiskShare() {
+        long reasons = script.state().queues().get("q").get().reasonsKey();
+        script.requests.limits(
+                QueueBudget.UNLIMITED, new DiskRoom(40 * MIB, 128 * MIB, 0, Map.of(Q, 100 * MIB, reasons, 100 * MIB)));
+        assertThat(run(offer(1))).singleElement().asString().contains("it takes 200 MiB");
     }
 
     @Test

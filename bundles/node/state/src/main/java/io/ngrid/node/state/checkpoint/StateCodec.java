@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Binary encoding of a {@link GridState} in a checkpoint: a u8 format, then {@link Blocks}. The
  * header block gives the number of queues, maps, sessions and ended sessions that follow. A map's block is followed by
- * one block per entry, and a session's by one per result. Equal states have equal bytes. The first feature level uses
+ * one block per entry, and a session's by one per result. Below level 10, equal states have equal bytes. The first feature level uses
  * the format that every release can read [U1].
  */
 public final class StateCodec {
@@ -48,7 +48,7 @@ public final class StateCodec {
     /** Adds delivery state and producers. */
     private static final int THIRD_FORMAT = 5;
 
-    /** Adds the tails of deleted queues, and a separate grace period for delays and TTLs. */
+    /** Adds the tails of deleted queues, and a separate grace period for delays and TTLs, and packs the element state. */
     private static final int FOURTH_FORMAT = 6;
 
     private StateCodec() {}
@@ -88,9 +88,10 @@ public final class StateCodec {
                 header.varint(state.locks().byName().size());
             }
         });
+        QueueCodec queueCodec = queueCodec(format);
         for (QueueState queue : state.queues().values()) {
             if (format >= THIRD_FORMAT) {
-                QueueCodec.write(out, queue);
+                queueCodec.write(out, queue);
             } else {
                 QueueCodec.writePlain(out, queue);
             }
@@ -120,6 +121,10 @@ public final class StateCodec {
             });
         }
         LockCodec.write(out, state.locks());
+    }
+
+    static QueueCodec queueCodec(int format) {
+        return new QueueCodec(format >= FOURTH_FORMAT);
     }
 
     private static int format(int level) {
@@ -199,7 +204,7 @@ public final class StateCodec {
         Header header = readHeader(in);
         Map<String, QueueState> queues = TreeMap.empty();
         ExpiryIndex expiry = header.expiry();
-        QueueCodec queueCodec = new QueueCodec();
+        QueueCodec queueCodec = queueCodec(header.format());
         for (long i = 0; i < header.queues(); i++) {
             QueueState queue = header.hasDeliveries() ? queueCodec.read(in) : QueueCodec.readPlain(in);
             queues = queues.put(queue.settings().name(), queue);

@@ -26,7 +26,8 @@ public record StateSummary(List<Part> queues, List<Part> maps) {
         List<Part> queues = new ArrayList<>();
         for (long i = 0; i < header.queues(); i++) {
             if (header.hasDeliveries()) {
-                QueueCodec.Summary queue = QueueCodec.summarize(in);
+                QueueCodec.Summary queue =
+                        StateCodec.queueCodec(header.format()).summarize(in);
                 queues.add(new Part(queue.name(), queue.size()));
             } else {
                 QueueState queue = QueueCodec.readPlain(in);

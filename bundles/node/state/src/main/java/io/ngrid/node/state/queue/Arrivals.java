@@ -32,6 +32,10 @@ final class Arrivals {
         return this == NONE;
     }
 
+    long memoryBytes() {
+        return full.size() * (40L + 16 * CHUNK_ELEMENTS) + 8L * last.length;
+    }
+
     /** The limit is a chunk for each key, on average. */
     boolean isFull(int keys) {
         return full.size() >= Math.min(keys, MAX_CHUNKS);

@@ -1,5 +1,6 @@
 package io.ngrid.node.state.queue;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +41,18 @@ public record DeliveryRecord(
     /**
      * Why and when an element was dead-lettered.
      *
+     * @param reason the reason if it is on the heap, otherwise empty
+     * @param reasonNumber the number of the reason in the body store, or 0 if it is on the heap [Q32]
      * @param time log time
      * @param attempts number of deliveries until then
      * @param size its size if its queue has a capacity in bytes, otherwise 0
      */
-    public record DeadLetter(String reason, long time, int attempts, int size) {}
+    public record DeadLetter(String reason, long reasonNumber, long time, int attempts, int size) {
+        /** With the reason on the heap. */
+        public DeadLetter(String reason, long time, int attempts, int size) {
+            this(reason, 0, time, attempts, size);
+        }
+    }
 
     public static DeliveryRecord delayed(long end) {
         return new DeliveryRecord(Status.DELAYED, 0, 0, end, null, false, null, 0);
@@ -80,6 +88,18 @@ public record DeliveryRecord(
     public DeliveryRecord dead(String reason, long now, int size) {
         return new DeliveryRecord(
                 Status.READY, 0, 0, NO_DEADLINE, node, false, new DeadLetter(reason, now, attempts, size), orderingKey);
+    }
+
+    /** The number of its reason in the body store; 0 if it has none there. */
+    public long reasonNumber() {
+        return deadLetter == null ? 0 : deadLetter.reasonNumber;
+    }
+
+    /** The record of a dead letter whose reason has been moved to the body store. */
+    public DeliveryRecord withReasonNumber(long number) {
+        DeadLetter letter = Objects.requireNonNull(deadLetter);
+        DeadLetter stored = new DeadLetter("", number, letter.time, letter.attempts, letter.size);
+        return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, stored, orderingKey);
     }
 
     /** The record of a dead letter that is back in its source queue. */

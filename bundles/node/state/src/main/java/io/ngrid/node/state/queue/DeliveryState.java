@@ -3,7 +3,6 @@ package io.ngrid.node.state.queue;
 import io.ngrid.node.collect.SequenceSet;
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.collect.SequenceTree.Node;
-import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DeliveryState(
         SequenceSet early,
-        SequenceTree<DeliveryRecord> records,
+        Records records,
         Held held,
         Totals totals,
         long expiredBelow,
@@ -31,13 +30,9 @@ record DeliveryState(
         boolean paused,
         OrderingKeys ordering,
         DedupKeys dedup) {
-    /** Records are aggregated by their earliest deadline. */
-    private static final SequenceTree<DeliveryRecord> NO_RECORDS = SequenceTree.empty(
-            SequenceTree.Aggregator.min(DeliveryRecord::dueTime).withSecondary(DeliveryRecord::blockedOnlyFrom));
-
     static final DeliveryState NONE = new DeliveryState(
             SequenceSet.NONE,
-            NO_RECORDS,
+            Records.NONE,
             Held.NONE,
             Totals.NONE,
             0,
@@ -53,22 +48,22 @@ record DeliveryState(
     }
 
     long memoryBytes() {
-        return 60L * early.lengths().size()
-                + 96L * records.size()
+        return early.memoryBytes()
+                + records.memoryBytes()
                 + 16L * offerTimes.times().length
-                + 1_120L * sizes.blocks().size()
-                + 160L * ordering.keys().size()
-                + 40L * dedup.size();
+                + sizes.bySequence().memoryBytes()
+                + ordering.memoryBytes()
+                + dedup.byAge().memoryBytes();
     }
 
     /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     long earliestDeadline() {
-        return records.aggregate();
+        return records.earliestDeadline();
     }
 
     @Nullable
     RecordedElement firstDue(long time) {
-        Node<DeliveryRecord> due = records.ceiling(0, time);
+        Node<DeliveryRecord> due = records.firstDue(0, time);
         return due == null ? null : element(due);
     }
 
@@ -76,19 +71,16 @@ record DeliveryState(
         return io.vavr.collection.Iterator.ofAll(records.from(sequence)).map(DeliveryState::element);
     }
 
-    /** Scans only in-flight and delayed elements, and stops at the last one in flight. */
+    Iterator<RecordedElement> leasesFrom(long sequence) {
+        return io.vavr.collection.Iterator.ofAll(records.leases().from(sequence))
+                .map(DeliveryState::element);
+    }
+
     void forEachLease(long before, Consumer<RecordedElement> consumer) {
-        long from = 0;
-        for (int left = held.inFlight(); left > 0; ) {
-            Node<DeliveryRecord> node = records.ceiling(from, before - 1);
-            if (node == null) {
-                return;
-            }
-            if (node.value.status() == Status.IN_FLIGHT) {
-                consumer.accept(element(node));
-                left--;
-            }
-            from = node.key + 1;
+        for (Node<DeliveryRecord> lease = records.leases().ceiling(0, before - 1);
+                lease != null;
+                lease = records.leases().ceiling(lease.key + 1, before - 1)) {
+            consumer.accept(element(lease));
         }
     }
 
@@ -106,7 +98,8 @@ record DeliveryState(
     }
 
     long firstBlocked(long time) {
-        Node<DeliveryRecord> first = held.blocked() == 0 ? null : records.firstBySecondary(Math.max(1, time));
+        Node<DeliveryRecord> first =
+                held.blocked() == 0 ? null : records.others().firstBySecondary(Math.max(1, time));
         return first == null ? Long.MAX_VALUE : first.key;
     }
 
@@ -119,7 +112,7 @@ record DeliveryState(
         }
         return new DeliveryState(
                 early,
-                none || record == null ? records.without(sequence) : records.with(sequence, record),
+                records.changed(sequence, before, none ? null : record),
                 held.moved(before, record),
                 totals,
                 expiredBelow,
@@ -162,6 +155,23 @@ record DeliveryState(
         return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes, paused, ordering, dedup);
     }
 
+    DeliveryState with(Reasons changed) {
+        return new DeliveryState(
+                early, records.with(changed), held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup);
+    }
+
+    /** Sets the records of a state that has none, and derives the counts and ordering keys from them. */
+    DeliveryState withLoaded(Records loaded) {
+        Held counted = held;
+        OrderingKeys keys = ordering.editing(new Object());
+        for (Node<DeliveryRecord> record : loaded) {
+            counted = counted.moved(null, record.value);
+            keys = keys.changed(record.key, null, record.value);
+        }
+        return new DeliveryState(
+                early, loaded, counted, totals, expiredBelow, offerTimes, sizes, paused, keys.editing(null), dedup);
+    }
+
     DeliveryState with(OfferTimes changed) {
         return new DeliveryState(early, records, held, totals, expiredBelow, changed, sizes, paused, ordering, dedup);
     }
@@ -172,14 +182,14 @@ record DeliveryState(
     }
 
     DeliveryState withoutSizes(long first, long count) {
-        return sizes.blocks().isEmpty() ? this : with(sizes.without(first, count));
+        return sizes.bySequence().isEmpty() ? this : with(sizes.without(first, count));
     }
 
     /** Removes all elements but keeps the counters. */
     DeliveryState cleared() {
         return new DeliveryState(
                 SequenceSet.NONE,
-                NO_RECORDS,
+                records.cleared(),
                 Held.NONE,
                 totals,
                 expiredBelow,
@@ -205,9 +215,8 @@ record DeliveryState(
     }
 
     /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
-    @Nullable
-    Node<DeliveryRecord> nextTimed(long sequence) {
-        return records.ceiling(sequence, DeliveryRecord.NO_DEADLINE - 1);
+    private @Nullable Node<DeliveryRecord> nextTimed(long sequence) {
+        return records.firstDue(sequence, DeliveryRecord.NO_DEADLINE - 1);
     }
 
     /** {@linkplain SequenceTree#editing Edits} the records and ordering keys in place; see {@link QueueState#editing}. */

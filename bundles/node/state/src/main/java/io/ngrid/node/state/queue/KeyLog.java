@@ -49,6 +49,10 @@ final class KeyLog implements Iterable<DedupKeys.Entry> {
         return size;
     }
 
+    long memoryBytes() {
+        return 39L * (size + removed) + 128L * runs.length;
+    }
+
     DedupKeys.@Nullable Entry get(UUID key) {
         long hash = KeyRun.hash(key.getMostSignificantBits(), key.getLeastSignificantBits(), salt);
         int run = runs.length;

@@ -6,14 +6,18 @@ import java.util.UUID;
 
 /** Consecutive entries of a {@link KeyLog} in flat arrays, with a Bloom filter and a hash index. Immutable. */
 final class KeyRun {
-    static final KeyRun EMPTY = new KeyRun(new long[0], new long[1], new int[1], new int[0]);
+    static final KeyRun EMPTY = new KeyRun(new long[][] {{}}, new long[1], new int[1], new int[0]);
 
     private static final int FIELDS = 4;
 
     /** Each key sets four of the 64 bits in its bucket's filter, so few absent keys pass it. */
     private static final int KEYS_PER_BUCKET = 4;
 
-    private final long[] entries;
+    /** One array for a whole run would be a humongous object for G1, and take twice its size. */
+    private static final int KEYS_PER_PIECE = 512;
+
+    /** A single piece, or several full ones. */
+    private final long[][] pieces;
 
     /** One word for each bucket. */
     private final long[] filter;
@@ -24,8 +28,8 @@ final class KeyRun {
     /** For each entry, the previous one of its bucket, encoded likewise. */
     private final int[] previous;
 
-    private KeyRun(long[] entries, long[] filter, int[] newest, int[] previous) {
-        this.entries = entries;
+    private KeyRun(long[][] pieces, long[] filter, int[] newest, int[] previous) {
+        this.pieces = pieces;
         this.filter = filter;
         this.newest = newest;
         this.previous = previous;
@@ -38,14 +42,9 @@ final class KeyRun {
             size += run.size();
         }
         int buckets = size / KEYS_PER_BUCKET;
-        KeyRun merged = new KeyRun(new long[size * FIELDS], new long[buckets], new int[buckets], new int[size]);
-        int at = 0;
-        for (KeyRun run : runs) {
-            System.arraycopy(run.entries, 0, merged.entries, at, run.entries.length);
-            at += run.entries.length;
-        }
+        KeyRun merged = new KeyRun(pieces(runs, size), new long[buckets], new int[buckets], new int[size]);
         for (int i = 0; i < size; i++) {
-            long hash = hash(merged.entries[i * FIELDS], merged.entries[i * FIELDS + 1], salt);
+            long hash = hash(merged.field(i, 0), merged.field(i, 1), salt);
             int bucket = merged.bucket(hash);
             merged.filter[bucket] |= bits(hash);
             merged.previous[i] = merged.newest[bucket];
@@ -54,19 +53,43 @@ final class KeyRun {
         return merged;
     }
 
+    private static long[][] pieces(List<KeyRun> runs, int size) {
+        int length = Math.min(size, KEYS_PER_PIECE) * FIELDS;
+        long[][] pieces = new long[size * FIELDS / length][];
+        int at = 0;
+        for (KeyRun run : runs) {
+            for (long[] piece : run.pieces) {
+                if (piece.length == length) {
+                    pieces[at / length] = piece;
+                } else {
+                    if (at % length == 0) {
+                        pieces[at / length] = new long[length];
+                    }
+                    System.arraycopy(piece, 0, pieces[at / length], at % length, piece.length);
+                }
+                at += piece.length;
+            }
+        }
+        return pieces;
+    }
+
+    private long field(int position, int field) {
+        return pieces[position / KEYS_PER_PIECE][position % KEYS_PER_PIECE * FIELDS + field];
+    }
+
     /** A copy with one more entry and without an index, so that only {@link #scan} finds its keys. */
     KeyRun with(DedupKeys.Entry entry) {
-        int at = entries.length;
-        long[] longer = Arrays.copyOf(entries, at + FIELDS);
+        int at = pieces[0].length;
+        long[] longer = Arrays.copyOf(pieces[0], at + FIELDS);
         longer[at] = entry.key().getMostSignificantBits();
         longer[at + 1] = entry.key().getLeastSignificantBits();
         longer[at + 2] = entry.sequence();
         longer[at + 3] = entry.time();
-        return new KeyRun(longer, EMPTY.filter, EMPTY.newest, EMPTY.previous);
+        return new KeyRun(new long[][] {longer}, EMPTY.filter, EMPTY.newest, EMPTY.previous);
     }
 
     int size() {
-        return entries.length / FIELDS;
+        return pieces.length * pieces[0].length / FIELDS;
     }
 
     /** The last position of a key, or -1. */
@@ -92,17 +115,17 @@ final class KeyRun {
     }
 
     DedupKeys.Entry entry(int position) {
-        int at = position * FIELDS;
-        return new DedupKeys.Entry(new UUID(entries[at], entries[at + 1]), entries[at + 2], time(position));
+        return new DedupKeys.Entry(
+                new UUID(field(position, 0), field(position, 1)), field(position, 2), time(position));
     }
 
     long time(int position) {
-        return entries[position * FIELDS + 3];
+        return field(position, 3);
     }
 
     private boolean hasKey(int position, UUID key) {
-        return entries[position * FIELDS] == key.getMostSignificantBits()
-                && entries[position * FIELDS + 1] == key.getLeastSignificantBits();
+        return field(position, 0) == key.getMostSignificantBits()
+                && field(position, 1) == key.getLeastSignificantBits();
     }
 
     private int bucket(long hash) {

@@ -1,5 +1,7 @@
 package io.ngrid.node.state.queue;
 
+import io.ngrid.node.collect.PackedMap;
+import io.ngrid.node.collect.RowLayout;
 import io.ngrid.node.collect.ScatteredSequences;
 import io.ngrid.node.collect.SequenceTree;
 import io.vavr.collection.List;
@@ -12,17 +14,24 @@ import org.jspecify.annotations.Nullable;
  * The elements of a queue by ordering key [Q27]. Of each key, one element is active (ready, delayed or in flight) and the others are
  * blocked. Blocked elements are not in the ready set, so their number does not affect other keys. Derived from the records; immutable.
  *
- * @param arrivals blocked elements that {@code keys} does not list yet, although it has their keys. Equality disregards where an element is
+ * @param alone the active element of each key that has no other
+ * @param keys the other keys
+ * @param arrivals blocked elements that {@code keys} does not list yet, although their keys have other elements. Equality disregards where an element is
  * @param size the number of elements with a key
  * @param released keys that have lost their active element in the current action; empty between actions
  */
-record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Long> released) {
-    static final OrderingKeys NONE = new OrderingKeys(SequenceTree.empty(), Arrivals.NONE, 0, List.empty());
+record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arrivals, int size, List<Long> released) {
+    static final OrderingKeys NONE = new OrderingKeys(
+            new PackedMap<>(RowLayout.NUMBERS),
+            SequenceTree.empty(SequenceTree.Aggregator.sum(Key::memoryBytes)),
+            Arrivals.NONE,
+            0,
+            List.empty());
 
     /** Fewer keys stay in the processor's cache, and need no arrivals. */
     static final int MANY_KEYS = 64;
 
-    private static final Key EMPTY = new Key(0, ScatteredSequences.NONE, ScatteredSequences.NONE, null);
+    private static final Key EMPTY = new Key(0, ScatteredSequences.NONE, ScatteredSequences.NONE);
 
     /**
      * The elements of one key.
@@ -30,34 +39,29 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
      * @param active the sequence of its active element, or 0
      * @param blocked its blocked elements, except the redriven ones
      * @param redriven its blocked elements that were dead letters
-     * @param record the usual record of its blocked elements, which they share to save memory; null if it has none
      */
-    record Key(
-            long active,
-            ScatteredSequences blocked,
-            ScatteredSequences redriven,
-            @Nullable DeliveryRecord record) {
-        private Key with(ScatteredSequences changed, long key) {
-            if (changed.isEmpty()) {
-                return new Key(active, changed, redriven, null);
-            }
-            return new Key(
-                    active,
-                    changed,
-                    redriven,
-                    record != null
-                            ? record
-                            : DeliveryRecord.offered(0, 0).withOrderingKey(key).blocked());
-        }
-
+    record Key(long active, ScatteredSequences blocked, ScatteredSequences redriven) {
         private Key with(long sequence, DeliveryRecord element, boolean present) {
             if (!isBlocked(element)) {
-                return new Key(present ? sequence : 0, blocked, redriven, record);
+                return new Key(present ? sequence : 0, blocked, redriven);
             }
             ScatteredSequences set = element.ttlExempt() ? redriven : blocked;
             set = present ? set.with(sequence) : set.without(sequence);
-            return element.ttlExempt() ? new Key(active, blocked, set, record) : with(set, element.orderingKey());
+            return element.ttlExempt() ? new Key(active, blocked, set) : new Key(active, set, redriven);
         }
+
+        private boolean hasBlocked() {
+            return !blocked.isEmpty() || !redriven.isEmpty();
+        }
+
+        /** Includes its entry in the tree. */
+        private long memoryBytes() {
+            return 96 + blocked.memoryBytes() + redriven.memoryBytes();
+        }
+    }
+
+    long memoryBytes() {
+        return alone.memoryBytes() + keys.aggregate() + arrivals.memoryBytes();
     }
 
     /** The record with which a new element must wait, or null if its key has no other element. */
@@ -67,8 +71,7 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
         if (key == null) {
             return null;
         }
-        DeliveryRecord blocked = record.blocked();
-        return blocked.equals(key.record) ? key.record : blocked;
+        return record.blocked();
     }
 
     /** Accounts for a change of a record. */
@@ -86,7 +89,7 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
                 && released.isEmpty()
                 && keys.size() >= MANY_KEYS
                 && get(hash) != null) {
-            OrderingKeys more = new OrderingKeys(keys, arrivals.with(hash, sequence), size + 1, released);
+            OrderingKeys more = new OrderingKeys(alone, keys, arrivals.with(hash, sequence), size + 1, released);
             return more.arrivals.isFull(keys.size()) ? more.indexed() : more;
         }
         return indexed().changed(hash, sequence, old, next);
@@ -101,12 +104,21 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
         if (next != null) {
             key = key.with(sequence, next, true);
         }
-        boolean unused = key.active == 0 && key.blocked.isEmpty() && key.redriven.isEmpty();
-        return new OrderingKeys(
-                unused ? keys.without(spread(hash)) : keys.with(spread(hash), key),
-                arrivals,
+        return with(
+                hash,
+                key,
                 size + (next == null ? 0 : 1) - (old == null ? 0 : 1),
-                !unused && old != null && key.active == 0 ? released.prepend(hash) : released);
+                key.hasBlocked() && old != null && key.active == 0 ? released.prepend(hash) : released);
+    }
+
+    private OrderingKeys with(long hash, Key key, int newSize, List<Long> newReleased) {
+        long at = spread(hash);
+        return new OrderingKeys(
+                key.hasBlocked() || key.active == 0 ? alone.without(at) : alone.with(at, key.active),
+                key.hasBlocked() ? keys.with(at, key) : keys.without(at),
+                arrivals,
+                newSize,
+                newReleased);
     }
 
     /** Moves the arrivals to their keys. */
@@ -114,23 +126,25 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
         if (arrivals.isEmpty()) {
             return this;
         }
-        SequenceTree<Key> all = keys;
+        OrderingKeys all = new OrderingKeys(alone, keys, Arrivals.NONE, size, released);
         for (Map.Entry<Long, LongStream.Builder> group : arrivals.byKey().entrySet()) {
             long hash = group.getKey();
-            Key key = Objects.requireNonNull(all.get(spread(hash)));
+            Key key = Objects.requireNonNull(all.get(hash));
             ScatteredSequences blocked = key.blocked;
             for (long sequence : group.getValue().build().toArray()) {
                 blocked = blocked.with(sequence);
             }
-            all = all.with(spread(hash), key.with(blocked, hash));
+            all = all.with(hash, new Key(key.active, blocked, key.redriven), size, released);
         }
-        return new OrderingKeys(all, Arrivals.NONE, size, released);
+        return all;
     }
 
     /** The elements of a key without its arrivals, or null if it has none. */
     @Nullable
     Key get(long hash) {
-        return keys.get(spread(hash));
+        Key key = keys.get(spread(hash));
+        Long active = key == null ? alone.get(spread(hash)) : null;
+        return active == null ? key : new Key(active, ScatteredSequences.NONE, ScatteredSequences.NONE);
     }
 
     /** The element of a released key that becomes active next; 0 if the key has an active element, or none. */
@@ -145,11 +159,11 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
     }
 
     OrderingKeys withoutReleased() {
-        return new OrderingKeys(keys, arrivals, size, List.empty());
+        return new OrderingKeys(alone, keys, arrivals, size, List.empty());
     }
 
     OrderingKeys editing(@Nullable Object editor) {
-        return new OrderingKeys(keys.editing(editor), arrivals, size, released);
+        return new OrderingKeys(alone.editing(editor), keys.editing(editor), arrivals, size, released);
     }
 
     /** A bijection that keeps the tree shallow: the hashes of keys with a common prefix differ only in their low bits. */
@@ -166,11 +180,12 @@ record OrderingKeys(SequenceTree<Key> keys, Arrivals arrivals, int size, List<Lo
         return other instanceof OrderingKeys that
                 && size == that.size
                 && released.equals(that.released)
+                && indexed().alone.equals(that.indexed().alone)
                 && indexed().keys.equals(that.indexed().keys);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(indexed().keys, size, released);
+        return Objects.hash(indexed().alone, indexed().keys, size, released);
     }
 }

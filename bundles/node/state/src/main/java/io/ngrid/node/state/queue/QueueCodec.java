@@ -1,8 +1,8 @@
 package io.ngrid.node.state.queue;
 
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.collect.PackedMapCodec;
 import io.ngrid.node.collect.SequenceSet;
-import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.collect.SequenceTree.Node;
 import io.ngrid.node.command.Blocks;
 import io.ngrid.node.command.ByteReader;
@@ -22,7 +22,8 @@ import java.util.Map;
 
 /**
  * Binary encoding of a queue with its delivery state, in {@link Blocks}: a header, then one block for
- * each ready run except the last, for each record, and for each block of sizes.
+ * each ready run except the last, for each record, and for each block of sizes, then the deduplication keys. The packed encoding of level 10
+ * has {@linkplain PackedMapCodec pages} instead of the blocks of runs, records and sizes.
  */
 public final class QueueCodec {
     private static final Status[] STATUSES = Status.values();
@@ -32,8 +33,17 @@ public final class QueueCodec {
 
     private static final int KEY_BYTES = 32;
 
+    /** The runs, the leases, the other records, the numbers of the reasons, and the sizes. */
+    private static final int PACKED_MAPS = 5;
+
+    private final boolean packed;
+
     /** Interns node IDs. */
     private final Map<String, String> nodes = new HashMap<>();
+
+    public QueueCodec(boolean packed) {
+        this.packed = packed;
+    }
 
     /** Writes a queue without delivery state, as one block. */
     public static void writePlain(DataOutput out, QueueState queue) throws IOException {
@@ -64,7 +74,7 @@ public final class QueueCodec {
         }
     }
 
-    public static void write(DataOutput out, QueueState queue) throws IOException {
+    public void write(DataOutput out, QueueState queue) throws IOException {
         DeliveryState deliveries = queue.deliveries();
         Blocks.write(out, block -> {
             block.varint(queue.created());
@@ -83,9 +93,14 @@ public final class QueueCodec {
             block.varint(deliveries.offerTimes().resolution());
             block.longs(boxed(deliveries.offerTimes().sequences()));
             block.longs(boxed(deliveries.offerTimes().times()));
-            block.varint(deliveries.early().lengths().size());
-            block.varint(deliveries.records().size());
-            block.varint(deliveries.sizes().blocks().size());
+            if (packed) {
+                block.varint(queue.totalSize());
+                block.varint(deliveries.records().reasons().last());
+            } else {
+                block.varint(deliveries.early().lengths().size());
+                block.varint(deliveries.records().size());
+                block.varint(SizeBlocks.count(deliveries.sizes()));
+            }
             // Trailing fields are omitted while they are unused, so that older releases can read the block.
             if (deliveries.paused() || deliveries.dedup().size() > 0) {
                 block.bool(deliveries.paused());
@@ -95,6 +110,23 @@ public final class QueueCodec {
                 block.varint(deliveries.dedup().shift());
             }
         });
+        if (packed) {
+            writePages(out, deliveries);
+        } else {
+            writeBlocks(out, deliveries);
+        }
+        write(out, deliveries.dedup());
+    }
+
+    private static void writePages(DataOutput out, DeliveryState deliveries) throws IOException {
+        PackedMapCodec.write(out, deliveries.early().lengths());
+        PackedMapCodec.write(out, deliveries.records().leases());
+        PackedMapCodec.write(out, deliveries.records().others());
+        PackedMapCodec.write(out, deliveries.records().reasons().live().lengths());
+        PackedMapCodec.write(out, deliveries.sizes().bySequence());
+    }
+
+    private static void writeBlocks(DataOutput out, DeliveryState deliveries) throws IOException {
         for (Node<Long> run : deliveries.early().lengths()) {
             Blocks.write(out, block -> {
                 block.varint(run.key);
@@ -104,14 +136,10 @@ public final class QueueCodec {
         for (Node<DeliveryRecord> record : deliveries.records()) {
             Blocks.write(out, block -> write(block, record.key, record.value));
         }
-        for (Node<ElementSizes.Block> sizes : deliveries.sizes().blocks()) {
-            Blocks.write(out, block -> {
-                block.varint(sizes.key);
-                block.longs(
-                        Arrays.stream(sizes.value.sizes).asLongStream().boxed().toList());
-            });
-        }
-        DedupKeys keys = deliveries.dedup();
+        SizeBlocks.write(out, deliveries.sizes());
+    }
+
+    private static void write(DataOutput out, DedupKeys keys) throws IOException {
         Iterator<DedupKeys.Entry> entries = keys.byAge().iterator();
         for (long left = keys.size(); left > 0; left -= KEYS_PER_BLOCK) {
             ByteBuffer block = ByteBuffer.allocate((int) Math.min(left, KEYS_PER_BLOCK) * KEY_BYTES);
@@ -129,7 +157,7 @@ public final class QueueCodec {
 
     private static void write(ByteWriter out, long sequence, DeliveryRecord record) {
         out.varint(sequence);
-        out.u8(code(record.status()));
+        out.u8(RecordLayout.code(record.status()));
         out.varint(record.attempts());
         out.varint(record.receipt());
         out.varint(record.deadline());
@@ -148,29 +176,15 @@ public final class QueueCodec {
         }
     }
 
-    private record Header(QueueState queue, long runs, long records, long sizes, long keys) {}
+    /**
+     * @param size the number of elements, in the packed encoding
+     * @param runs like {@code records} and {@code sizes}, a number of blocks; 0 in the packed encoding
+     */
+    private record Header(QueueState queue, long size, long runs, long records, long sizes, long keys) {}
 
     public QueueState read(DataInput in) throws IOException {
         Header header = header(Blocks.read(in));
-        DeliveryState deliveries = header.queue().deliveries();
-        SequenceSet early = SequenceSet.NONE;
-        for (long left = header.runs(); left > 0; left--) {
-            ByteReader block = Blocks.read(in);
-            early = early.with(block.varint(), block.varint());
-            block.end();
-        }
-        deliveries = deliveries.withEarly(early);
-        for (long left = header.records(); left > 0; left--) {
-            ByteReader block = Blocks.read(in);
-            deliveries = deliveries.with(block.varint(), record(block));
-            block.end();
-        }
-        SequenceTree<ElementSizes.Block> sizes = ElementSizes.NONE.blocks();
-        for (long left = header.sizes(); left > 0; left--) {
-            ByteReader block = Blocks.read(in);
-            sizes = sizes.with(block.varint(), new ElementSizes.Block(lengths(block.longs())));
-            block.end();
-        }
+        DeliveryState deliveries = packed ? readPages(in, header.queue().deliveries()) : readBlocks(in, header);
         DedupKeys keys = deliveries.dedup();
         for (long left = header.keys(); left > 0; left -= KEYS_PER_BLOCK) {
             ByteReader block = Blocks.read(in);
@@ -180,26 +194,56 @@ public final class QueueCodec {
             block.end();
         }
         try {
-            return header.queue().with(deliveries.with(new ElementSizes(sizes)).with(keys));
+            return header.queue().with(deliveries.with(keys));
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
-    private static int[] lengths(List<Long> sizes) {
-        if (sizes.size() != ElementSizes.LENGTH) {
-            throw new IllegalArgumentException("a block of " + sizes.size() + " sizes");
+    private static DeliveryState readPages(DataInput in, DeliveryState empty) throws IOException {
+        SequenceSet early = readSet(in);
+        Records records = new Records(
+                PackedMapCodec.read(in, Records.NONE.leases()),
+                PackedMapCodec.read(in, Records.NONE.others()),
+                Reasons.of(readSet(in), empty.records().reasons().last()));
+        ElementSizes sizes = new ElementSizes(PackedMapCodec.read(in, ElementSizes.NONE.bySequence()));
+        return empty.withEarly(early).withLoaded(records).with(sizes);
+    }
+
+    private static SequenceSet readSet(DataInput in) throws IOException {
+        return new SequenceSet(PackedMapCodec.read(in, SequenceSet.NONE.lengths()));
+    }
+
+    private DeliveryState readBlocks(DataInput in, Header header) throws IOException {
+        SequenceSet early = SequenceSet.NONE;
+        for (long left = header.runs(); left > 0; left--) {
+            ByteReader block = Blocks.read(in);
+            early = early.with(block.varint(), block.varint());
+            block.end();
         }
-        return sizes.stream().mapToInt(Math::toIntExact).toArray();
+        DeliveryState deliveries = header.queue().deliveries().withEarly(early);
+        for (long left = header.records(); left > 0; left--) {
+            ByteReader block = Blocks.read(in);
+            deliveries = deliveries.with(block.varint(), record(block));
+            block.end();
+        }
+        ElementSizes sizes = ElementSizes.NONE;
+        for (long left = header.sizes(); left > 0; left--) {
+            sizes = SizeBlocks.read(Blocks.read(in), sizes);
+        }
+        return deliveries.with(sizes);
     }
 
     /** A queue's name and number of elements. */
     public record Summary(String name, long size) {}
 
     /** Counts a queue's elements without building its state. */
-    public static Summary summarize(DataInput in) throws IOException {
+    public Summary summarize(DataInput in) throws IOException {
         Header header = header(Blocks.read(in));
-        long size = header.queue().size();
+        long size = packed ? header.size() : header.queue().size();
+        for (int i = 0; packed && i < PACKED_MAPS; i++) {
+            PackedMapCodec.skip(in);
+        }
         for (long left = header.runs(); left > 0; left--) {
             ByteReader run = Blocks.read(in);
             run.varint();
@@ -216,7 +260,7 @@ public final class QueueCodec {
         return new Summary(header.queue().settings().name(), size);
     }
 
-    private static Header header(ByteReader block) {
+    private Header header(ByteReader block) {
         long created = block.varint();
         QueueSettings settings = SettingsCodec.readExtendedQueue(block);
         long head = block.varint();
@@ -231,7 +275,7 @@ public final class QueueCodec {
         OfferTimes offerTimes = OfferTimes.of(unboxed(block.longs()), unboxed(block.longs()), resolution);
         DeliveryState deliveries = new DeliveryState(
                 SequenceSet.NONE,
-                DeliveryState.NONE.records(),
+                Records.NONE,
                 Held.NONE,
                 totals,
                 expiredBelow,
@@ -243,14 +287,17 @@ public final class QueueCodec {
         try {
             QueueState queue =
                     new QueueState(created, settings, head, tail, offered, polled, deliveries, deadLetters, origin);
-            long runs = block.varint();
-            long records = block.varint();
-            long sizes = block.varint();
+            long size = packed ? block.varint() : 0;
+            Reasons reasons = Reasons.of(SequenceSet.NONE, packed ? block.varint() : 0);
+            long runs = packed ? 0 : block.varint();
+            long records = packed ? 0 : block.varint();
+            long sizes = packed ? 0 : block.varint();
             boolean paused = block.remaining() > 0 && block.bool();
             long keys = block.remaining() > 0 ? block.varint() : 0;
             DedupKeys dedup = DedupKeys.NONE.shifted(keys > 0 ? block.varint() : 0);
             block.end();
-            return new Header(queue.with(deliveries.paused(paused).with(dedup)), runs, records, sizes, keys);
+            return new Header(
+                    queue.with(deliveries.paused(paused).with(dedup).with(reasons)), size, runs, records, sizes, keys);
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -277,19 +324,8 @@ public final class QueueCodec {
                 block.remaining() > 0 ? block.fixed() : 0);
     }
 
-    /** The codes are stored, so never reuse one. */
-    private static int code(Status status) {
-        return switch (status) {
-            case IN_FLIGHT -> 1;
-            case DELAYED -> 2;
-            case RETURNED -> 3;
-            case READY -> 4;
-            case BLOCKED -> 5;
-        };
-    }
-
     private static Status status(ByteReader in) {
-        return in.constant("element status", STATUSES, QueueCodec::code);
+        return in.constant("element status", STATUSES, RecordLayout::code);
     }
 
     private static List<Long> boxed(long[] values) {

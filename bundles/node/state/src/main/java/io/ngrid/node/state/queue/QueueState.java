@@ -2,7 +2,9 @@ package io.ngrid.node.state.queue;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.collect.RangeConsumer;
 import io.ngrid.node.collect.SequenceRange;
+import io.ngrid.node.collect.SequenceSet;
 import io.ngrid.node.collect.SequenceTree.Node;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.Result;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class QueueState {
     /** The result of {@link #dedupSequence} for a key that the queue does not remember. */
     public static final long UNKNOWN_KEY = -1;
+
+    /** Exceeds every index that a log reaches. */
+    private static final long REASONS_OFFSET = 100_000_000_000_000_000L;
 
     private final long created;
     private final QueueSettings settings;
@@ -157,13 +162,18 @@ public final class QueueState {
      * dead-letter queue. Equal states can have different estimates, so it must not affect the result of an entry.
      */
     public long memoryBytes() {
-        return deliveries.memoryBytes() + (origin == null ? 0 : 280 * totalSize());
+        return deliveries.memoryBytes();
     }
 
     /** The lowest sequence of any element, ready or not; {@link Long#MAX_VALUE} if the queue is empty. */
     public long lowestSequence() {
-        Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(0);
-        return Math.min(readyFrom(0), firstRecord == null ? Long.MAX_VALUE : firstRecord.key);
+        return elementFrom(0);
+    }
+
+    /** The lowest sequence of an element, ready or not, at or above the given one; {@link Long#MAX_VALUE} if there is none. */
+    public long elementFrom(long sequence) {
+        Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(sequence);
+        return Math.min(readyFrom(sequence), firstRecord == null ? Long.MAX_VALUE : firstRecord.key);
     }
 
     /** The number of elements that fit without dropping any. */
@@ -281,6 +291,11 @@ public final class QueueState {
     /** The elements from a sequence on that have a record, lowest first. They include all held elements and all dead letters. */
     public Iterator<RecordedElement> recordsFrom(long sequence) {
         return deliveries.recordsFrom(sequence);
+    }
+
+    /** The in-flight elements from a sequence on, lowest first. */
+    public Iterator<RecordedElement> leasesFrom(long sequence) {
+        return deliveries.leasesFrom(sequence);
     }
 
     /** Reports the in-flight elements whose lease has a deadline before the given time, lowest first. */
@@ -501,23 +516,68 @@ public final class QueueState {
 
     /** Reports the sequences of all elements as inclusive ranges, ready ones first. */
     public void forEachRange(RangeConsumer consumer) {
-        for (Node<Long> run : deliveries.early().lengths()) {
-            consumer.accept(run.key, run.key + run.value - 1);
-        }
+        ranges(deliveries.early(), consumer);
         if (head < tail) {
             consumer.accept(head, tail - 1);
         }
-        for (Node<DeliveryRecord> node : deliveries.records()) {
-            if (node.value.status() != DeliveryRecord.Status.READY) {
-                consumer.accept(node.key, node.key);
-            }
+        if (deliveries.held().all() > 0) {
+            deliveries.records().leases().forEachKeyRange(consumer);
+            deliveries.records().others().forEachKeyRange((first, last) -> heldRanges(first, last, consumer));
         }
     }
 
-    /** Receives an inclusive range of sequences. */
-    @FunctionalInterface
-    public interface RangeConsumer {
-        void accept(long first, long last);
+    /** Reports the parts of a range of elements that are not ready. */
+    private void heldRanges(long first, long last, RangeConsumer consumer) {
+        for (long from = first; from <= last; ) {
+            long ready = readyFrom(from);
+            if (ready > from) {
+                consumer.accept(from, Math.min(last, ready - 1));
+            }
+            from = ready > last ? ready : runEnd(ready);
+        }
+    }
+
+    private static void ranges(SequenceSet set, RangeConsumer consumer) {
+        for (Node<Long> run : set.lengths()) {
+            consumer.accept(run.key, run.key + run.value - 1);
+        }
+    }
+
+    // ---- reasons in the body store [Q32]
+
+    /** The key of its dead letters' reasons in the body store. */
+    public long reasonsKey() {
+        return created + REASONS_OFFSET;
+    }
+
+    /** The creation index of the queue that a key of the body store belongs to. */
+    public static long createdOf(long key) {
+        return key % REASONS_OFFSET;
+    }
+
+    /** The number for the reason of the next dead letter. */
+    public long nextReason() {
+        return deliveries.records().reasons().last() + 1;
+    }
+
+    public boolean hasReason(long number) {
+        return deliveries.records().reasons().live().contains(number);
+    }
+
+    /** Reports the numbers of all stored reasons as inclusive ranges, lowest first. */
+    public void forEachReasonRange(RangeConsumer consumer) {
+        ranges(deliveries.records().reasons().live(), consumer);
+    }
+
+    /** Reports the reasons whose dead letters have been removed since the last call, and forgets them. */
+    public QueueState releaseReasons(RangeConsumer consumer) {
+        Reasons reasons = deliveries.records().reasons();
+        reasons.released().reverse().forEach(number -> consumer.accept(number, number));
+        return with(deliveries.with(reasons.withoutReleased()));
+    }
+
+    public boolean hasReleasedReasons() {
+        return !deliveries.records().reasons().released().isEmpty();
     }
 
     // ---- deduplication keys [Q26]

@@ -1,0 +1,82 @@
+package io.ngrid.node.backup;
+
+import io.ngrid.node.state.PendingReasons;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.RecordedElement;
+import io.ngrid.spi.storage.CorruptionException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/**
+ * Reads the stored reasons of a dead-letter queue [Q32] while its elements are streamed in sequence order. Reasons are stored in the order
+ * in which they arose, so those of the next dead letters are read together.
+ */
+final class SavedReasons {
+    static final String LOST = "the reason was lost, because its file is corrupt";
+
+    /** A sixteenth of the heap, at the usual size of a long reason. */
+    private static final int WINDOW =
+            (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 16 / 300);
+
+    private final SavedBodies bodies;
+    private final QueueState letters;
+    private final long checkpointEnd;
+    private final Consumer<CorruptionException> onCorruption;
+    private final int window;
+    private long[] numbers = {};
+    private final Map<Long, byte[]> texts = new HashMap<>();
+
+    /**
+     * @param checkpointEnd the first number that was assigned after the checkpoint
+     * @param onCorruption unless it throws, unreadable reasons are {@link #LOST}, and their elements are kept
+     */
+    SavedReasons(
+            SavedBodies bodies, QueueState letters, long checkpointEnd, Consumer<CorruptionException> onCorruption) {
+        this(bodies, letters, checkpointEnd, onCorruption, WINDOW);
+    }
+
+    SavedReasons(
+            SavedBodies bodies,
+            QueueState letters,
+            long checkpointEnd,
+            Consumer<CorruptionException> onCorruption,
+            int window) {
+        this.bodies = bodies;
+        this.letters = letters;
+        this.checkpointEnd = checkpointEnd;
+        this.onCorruption = onCorruption;
+        this.window = window;
+    }
+
+    /** The reason with a number, which belongs to the dead letter at a sequence. */
+    String get(long sequence, long number) {
+        if (Arrays.binarySearch(numbers, number) < 0) {
+            load(sequence);
+        }
+        byte[] text = texts.get(number);
+        return text == null ? LOST : PendingReasons.text(text);
+    }
+
+    private void load(long sequence) {
+        LongStream.Builder wanted = LongStream.builder();
+        Iterator<RecordedElement> records = letters.recordsFrom(sequence);
+        for (int i = 0; i < window && records.hasNext(); i++) {
+            wanted.add(records.next().record().reasonNumber());
+        }
+        numbers = wanted.build().filter(number -> number != 0).sorted().toArray();
+        texts.clear();
+        try {
+            bodies.read(
+                    letters.reasonsKey(),
+                    checkpointEnd,
+                    ranges -> Arrays.stream(numbers).forEach(number -> ranges.accept(number, number)),
+                    texts::put);
+        } catch (CorruptionException e) {
+            onCorruption.accept(e);
+        }
+    }
+}

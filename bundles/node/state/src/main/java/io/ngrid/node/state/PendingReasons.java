@@ -1,0 +1,99 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The reasons that an answer lacks because they are in the body store [Q32]. The responder reads them before it sends the answer. */
+public final class PendingReasons {
+    private final Answer answer;
+    private final long key;
+
+    /** By the sequence of the dead letter, in the order of the answer. */
+    private final Map<Long, Long> numbers;
+
+    private PendingReasons(Answer answer, long key, Map<Long, Long> numbers) {
+        this.answer = answer;
+        this.key = key;
+        this.numbers = numbers;
+    }
+
+    /** Returns null if the answer that a state gave to a query is complete. */
+    public static @Nullable PendingReasons of(GridState state, Query query, Answer answer) {
+        List<Long> sequences;
+        if (answer instanceof Answer.Listing listing) {
+            sequences = listing.sequences();
+        } else if (answer instanceof Answer.DeadLetters listed) {
+            sequences =
+                    listed.letters().stream().map(Answer.DeadLetter::sequence).toList();
+        } else {
+            return null;
+        }
+        QueueState queue = Objects.requireNonNull(state.queue(((Query.OnQueue) query).queue()));
+        QueueState letters = state.deadLettersOf(queue);
+        Map<Long, Long> numbers = new LinkedHashMap<>();
+        for (long sequence : sequences) {
+            DeliveryRecord record = letters.record(sequence);
+            if (record != null && record.reasonNumber() != 0) {
+                numbers.put(sequence, record.reasonNumber());
+            }
+        }
+        return numbers.isEmpty() ? null : new PendingReasons(answer, letters.reasonsKey(), numbers);
+    }
+
+    /** The key of the reasons in the body store. */
+    public long key() {
+        return key;
+    }
+
+    public List<Long> numbers() {
+        return List.copyOf(numbers.values());
+    }
+
+    /** The complete answer, given the body of each number. */
+    public Answer completed(List<byte[]> bodies) {
+        Map<Long, String> reasons = new HashMap<>();
+        for (long sequence : numbers.keySet()) {
+            reasons.put(sequence, text(bodies.get(reasons.size())));
+        }
+        if (answer instanceof Answer.Listing listing) {
+            return new Answer.Listing(
+                    listing.queue(),
+                    listing.items().stream()
+                            .map(item -> new Answer.Item(
+                                    item.sequence(),
+                                    item.state(),
+                                    item.attempts(),
+                                    item.ageNanos(),
+                                    item.remainingNanos(),
+                                    item.node(),
+                                    reasons.containsKey(item.sequence())
+                                            ? reasons.get(item.sequence())
+                                            : item.reason()))
+                            .toList(),
+                    listing.next());
+        }
+        return new Answer.DeadLetters(((Answer.DeadLetters) answer)
+                .letters().stream()
+                        .map(letter -> new Answer.DeadLetter(
+                                letter.sequence(),
+                                letter.attempts(),
+                                reasons.getOrDefault(letter.sequence(), letter.reason()),
+                                letter.node(),
+                                letter.ageNanos()))
+                        .toList());
+    }
+
+    /** The reason in a stored body. */
+    public static String text(byte[] body) {
+        return new String(body, StandardCharsets.UTF_8);
+    }
+}

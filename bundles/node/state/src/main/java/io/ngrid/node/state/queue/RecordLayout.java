@@ -1,0 +1,100 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.node.collect.RowLayout;
+import io.ngrid.node.collect.SequenceTree.Aggregator;
+import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import java.util.Objects;
+
+/** The packed form of a record. Checkpoints contain it, so the fields and their order must not change. */
+final class RecordLayout implements RowLayout<DeliveryRecord> {
+    private static final Status[] STATUSES = Status.values();
+    private static final int STATUS_MASK = 7;
+    private static final int TTL_EXEMPT = 8;
+    private static final int DEAD = 16;
+    private static final int UNTIMED = 32;
+    private static final DeadLetter ALIVE = new DeadLetter("", 0, 0, 0);
+
+    @Override
+    public Aggregator<DeliveryRecord> aggregator() {
+        return Aggregator.min(DeliveryRecord::dueTime).withSecondary(DeliveryRecord::blockedOnlyFrom);
+    }
+
+    @Override
+    public int fields() {
+        return 10;
+    }
+
+    /** The deadline is one of the aggregator's numbers. */
+    @Override
+    public void write(DeliveryRecord record, Writer row) {
+        DeadLetter letter = Objects.requireNonNullElse(record.deadLetter(), ALIVE);
+        row.number(code(record.status())
+                | (record.ttlExempt() ? TTL_EXEMPT : 0)
+                | (record.deadLetter() == null ? 0 : DEAD)
+                | (record.deadline() == DeliveryRecord.NO_DEADLINE ? UNTIMED : 0));
+        row.number(record.attempts());
+        row.number(record.receipt());
+        row.string(record.node());
+        row.number(record.orderingKey());
+        row.string(letter.reason().isEmpty() ? null : letter.reason());
+        row.number(letter.reasonNumber());
+        row.number(letter.time());
+        row.number(letter.attempts());
+        row.number(letter.size());
+    }
+
+    @Override
+    public DeliveryRecord read(long dueTime, long blockedOnlyFrom, Reader row) {
+        long flags = row.number();
+        Status status = status(flags & STATUS_MASK);
+        int attempts = (int) row.number();
+        long receipt = row.number();
+        String node = row.string();
+        long orderingKey = row.number();
+        DeadLetter letter = (flags & DEAD) == 0
+                ? null
+                : new DeadLetter(
+                        Objects.requireNonNullElse(row.string(), ""),
+                        row.number(),
+                        row.number(),
+                        (int) row.number(),
+                        (int) row.number());
+        long deadline = status == Status.BLOCKED ? blockedOnlyFrom : dueTime;
+        return new DeliveryRecord(
+                status,
+                attempts,
+                receipt,
+                (flags & UNTIMED) == 0 ? deadline : DeliveryRecord.NO_DEADLINE,
+                node,
+                (flags & TTL_EXEMPT) != 0,
+                letter,
+                orderingKey);
+    }
+
+    @Override
+    public long bytes(DeliveryRecord record) {
+        DeadLetter letter = record.deadLetter();
+        return letter == null ? 56 : 96 + (letter.reason().isEmpty() ? 0 : RowLayout.stringBytes(letter.reason()));
+    }
+
+    /** The codes are stored, so never reuse one. */
+    static int code(Status status) {
+        return switch (status) {
+            case IN_FLIGHT -> 1;
+            case DELAYED -> 2;
+            case RETURNED -> 3;
+            case READY -> 4;
+            case BLOCKED -> 5;
+        };
+    }
+
+    private static Status status(long code) {
+        for (Status status : STATUSES) {
+            if (code(status) == code) {
+                return status;
+            }
+        }
+        throw new IllegalArgumentException("unknown element status " + code);
+    }
+}

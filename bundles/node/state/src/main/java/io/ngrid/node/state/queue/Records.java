@@ -1,0 +1,95 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.node.collect.Nodes;
+import io.ngrid.node.collect.PackedMap;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a queue's elements, by sequence. Those in flight are kept apart, so that the cost of using and listing leases does not
+ * depend on the number of waiting elements. Immutable.
+ */
+record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> others, Reasons reasons)
+        implements Iterable<Node<DeliveryRecord>> {
+    private static final PackedMap<DeliveryRecord> EMPTY = new PackedMap<>(new RecordLayout());
+
+    static final Records NONE = new Records(EMPTY, EMPTY, Reasons.NONE);
+
+    int size() {
+        return leases.size() + others.size();
+    }
+
+    boolean isEmpty() {
+        return size() == 0;
+    }
+
+    long memoryBytes() {
+        return leases.memoryBytes() + others.memoryBytes() + reasons.live().memoryBytes();
+    }
+
+    /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
+    long earliestDeadline() {
+        return Math.min(leases.aggregate(), others.aggregate());
+    }
+
+    @Nullable
+    DeliveryRecord get(long sequence) {
+        DeliveryRecord lease = leases.get(sequence);
+        return lease != null ? lease : others.get(sequence);
+    }
+
+    /** The first record at or after a sequence. */
+    @Nullable
+    Node<DeliveryRecord> ceiling(long sequence) {
+        return firstDue(sequence, DeliveryRecord.NO_DEADLINE);
+    }
+
+    /** The first record at or after a sequence whose lease or delay ends by the given time. Skips the others in O(log n). */
+    @Nullable
+    Node<DeliveryRecord> firstDue(long sequence, long time) {
+        return Nodes.lower(leases.ceiling(sequence, time), others.ceiling(sequence, time));
+    }
+
+    Iterator<Node<DeliveryRecord>> from(long sequence) {
+        return Nodes.merged(leases.from(sequence), others.from(sequence));
+    }
+
+    @Override
+    public Iterator<Node<DeliveryRecord>> iterator() {
+        return from(0);
+    }
+
+    /** Replaces the current record of an element. Null stands for no record. */
+    Records changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+        return new Records(
+                changed(leases, true, sequence, before, after),
+                changed(others, false, sequence, before, after),
+                reasons.changed(before, after));
+    }
+
+    private static PackedMap<DeliveryRecord> changed(
+            PackedMap<DeliveryRecord> map,
+            boolean inFlight,
+            long sequence,
+            @Nullable DeliveryRecord before,
+            @Nullable DeliveryRecord after) {
+        if (after != null && (after.status() == Status.IN_FLIGHT) == inFlight) {
+            return map.with(sequence, after);
+        }
+        return before != null && (before.status() == Status.IN_FLIGHT) == inFlight ? map.without(sequence) : map;
+    }
+
+    Records with(Reasons changed) {
+        return new Records(leases, others, changed);
+    }
+
+    Records cleared() {
+        return NONE.with(reasons.cleared());
+    }
+
+    Records editing(@Nullable Object editor) {
+        return new Records(leases.editing(editor), others.editing(editor), reasons);
+    }
+}
