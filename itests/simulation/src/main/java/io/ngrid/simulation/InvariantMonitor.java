@@ -11,6 +11,7 @@ import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
+import io.ngrid.spi.message.SnapshotAck;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,6 +36,9 @@ final class InvariantMonitor {
     final MembershipMonitor members = new MembershipMonitor(this);
     final LogTimeMonitor time = new LogTimeMonitor(this);
     final ShortageMonitor shortages = new ShortageMonitor(this);
+
+    /** The highest position that each node has reached in any snapshot. */
+    final Map<Member, Long> snapshotPositions = new HashMap<>();
 
     private final Map<Member, ShadowLog> running = new HashMap<>();
     private final Set<Member> degraded = new HashSet<>();
@@ -132,6 +136,9 @@ final class InvariantMonitor {
     void sent(Member from, NodeId to, Message message) {
         messages++;
         levels.sent(to, message);
+        if (message instanceof SnapshotAck ack) {
+            snapshotPositions.merge(from, ack.position(), Math::max);
+        }
         if (message instanceof ElectionRequest
                 || message instanceof ElectionResponse
                 || message instanceof LogFetch

@@ -35,6 +35,8 @@ public final class Simulation {
     /** Minimum number of entries that a node applies in five seconds, even with the smallest message limits. */
     private static final long CATCH_UP_ENTRIES = 500;
 
+    private static final long CATCH_UP_SNAPSHOT_BYTES = 128 << 10;
+
     /**
      * Limit of log entries per call and per tenth of a second. About three are normal; clients that busy-wait write
      * hundreds.
@@ -462,9 +464,15 @@ public final class Simulation {
     /** Waits until all nodes have reached the same state. */
     private void converge() {
         long index = cluster.monitor().logs.committedIndex();
+        cluster.monitor().snapshotPositions.clear();
         for (long lowest = lowestApplied(); lowest < index; lowest = lowestApplied()) {
             long next = Math.min(index, lowest + CATCH_UP_ENTRIES); // a node may have started from an empty disk
-            await("[R6]", "every node has applied entry " + next, 5 * SECOND, () -> lowestApplied() >= next);
+            long nextBytes = snapshotBytes() + CATCH_UP_SNAPSHOT_BYTES;
+            await(
+                    "[R6]",
+                    "every node has applied entry " + next,
+                    5 * SECOND,
+                    () -> lowestApplied() >= next || snapshotBytes() >= nextBytes);
         }
         for (SimulatedNode node : live()) {
             GridState state = node.state();
@@ -473,6 +481,13 @@ public final class Simulation {
             }
         }
         cluster.monitor().check();
+    }
+
+    /** A transfer that starts again does not add to this, so one that never completes is detected. */
+    private long snapshotBytes() {
+        return cluster.monitor().snapshotPositions.values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     private long lowestApplied() {
