@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.apply;
 
+import io.ngrid.node.state.queue.QueueState;
 import java.util.Iterator;
 import java.util.Map;
 
@@ -14,6 +15,16 @@ import java.util.Map;
 public record DiskRoom(long availableBytes, long lowBytes, long stepBytes, Map<Long, Long> queues) {
     /** Before the first measurement. */
     public static final DiskRoom UNKNOWN = new DiskRoom(Long.MAX_VALUE / 2, 0, 0, Map.of());
+
+    /** The size of a queue with its dead letters and their reasons. */
+    public long bytesOf(QueueState queue) {
+        return bodyBytesOf(queue) + queues.getOrDefault(queue.reasonsKey(), 0L);
+    }
+
+    /** A queue shares its creation index, and the files of its bodies, with its dead-letter queue. */
+    public long bodyBytesOf(QueueState queue) {
+        return queues.getOrDefault(queue.created(), 0L);
+    }
 
     /** An upper bound on the size of the largest queue. Each has two keys, for its bodies and for its reasons [Q32]. */
     public long largestBytes() {

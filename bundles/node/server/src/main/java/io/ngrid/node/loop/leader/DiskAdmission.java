@@ -69,7 +69,7 @@ final class DiskAdmission {
         }
         for (Footprint.Use use : footprint.uses()) {
             QueueState queue = use.kind() == Kind.ELEMENT ? state.queue(use.queue()) : null;
-            if (queue != null && room.exceedsShare(diskBytes(queue), writtenBytes)) {
+            if (queue != null && room.exceedsShare(room.bytesOf(queue), writtenBytes)) {
                 return freesSpace(state, action, footprint) ? null : message(queue);
             }
         }
@@ -96,22 +96,13 @@ final class DiskAdmission {
         QueueState source = origin == null ? null : state.queue(origin);
         long elements =
                 queue.totalSize() + (source == null ? state.counts(queue).dead() : source.totalSize());
-        return Math.max(0, bodyBytes(queue) / Math.max(1, elements) - ITEM_BYTES);
-    }
-
-    private long diskBytes(QueueState queue) {
-        return bodyBytes(queue) + room.queues().getOrDefault(queue.reasonsKey(), 0L);
-    }
-
-    /** A queue shares its creation index, and its files, with its dead-letter queue. */
-    private long bodyBytes(QueueState queue) {
-        return room.queues().getOrDefault(queue.created(), 0L);
+        return Math.max(0, room.bodyBytesOf(queue) / Math.max(1, elements) - ITEM_BYTES);
     }
 
     private String message(QueueState queue) {
         return "storage full for queue " + queue.settings().name() + ": with its dead letters it takes "
-                + (diskBytes(queue) >> 20) + " MiB on the leader's disk, and the last "
-                + (room.headroom(diskBytes(queue)) >> 20) + " MiB are kept for other queues."
+                + (room.bytesOf(queue) >> 20) + " MiB on the leader's disk, and the last "
+                + (room.headroom(room.bytesOf(queue)) >> 20) + " MiB are kept for other queues."
                 + " Consume or purge its elements and dead letters, or free disk space";
     }
 }

@@ -24,12 +24,8 @@ final class LargestQueues {
                 queue -> QueueBudget.usedBy(state, queue),
                 budget.minimumShare(state),
                 budget.bytes() - state.queuesMemory().bytes()));
-        found.addAll(select(
-                queues,
-                Resource.DISK,
-                queue -> room.queues().getOrDefault(queue.created(), 0L),
-                room.minimumShare(),
-                Math.max(0, room.availableBytes())));
+        found.addAll(
+                select(queues, Resource.DISK, room::bytesOf, room.minimumShare(), Math.max(0, room.availableBytes())));
         return found;
     }
 
