@@ -125,15 +125,26 @@ class QueueBudgetTest {
         }
     }
 
-    /** At a hundredth of the size. The serial collector leaves 990 MiB of a 1 GiB heap, which makes a budget of 555 MiB. */
+    /** At a hundredth of the size. The serial collector leaves 990 MiB of a 1 GiB heap, so the budget with full maps is 427 MiB. */
     @ParameterizedTest
-    @CsvSource({"DELAYED, 20000", "DEDUPLICATED, 20000", "ORDERED_BY_DISTINCT_KEYS, 20000", "IN_FLIGHT, 20000"})
-    void eachFormerCountLimitIsAdmittedOnOneGibibyte(Item item, int count) {
-        limits.setBudget(new QueueBudget(555 * MIB / 100, "node-2"));
-        admit(offer("q", count));
+    @EnumSource
+    void eachFormerCountLimitIsAdmittedOnOneGibibyte(Item item) {
+        limits.setBudget(new QueueBudget(427 * MIB / 100, "node-2"));
+        admit(offer("q", 20_000));
+        for (int i = 0; i < 20_000; i++) {
+            admit(item.action.apply(i));
+        }
+    }
+
+    /** At a hundredth of the size. The serial collector leaves 495 MiB of a 512 MiB heap, which makes a budget of 258 MiB. */
+    @ParameterizedTest
+    @CsvSource({"DEAD_LETTER, 100000", "DELAYED, 100000", "ORDERED_BY_FEW_KEYS, 100000", "DEDUPLICATED, 60000"})
+    void eachSizingGoalIsAdmittedOnHalfAGibibyte(Item item, int count) {
+        limits.setBudget(new QueueBudget(258 * MIB / 100, "node-2"));
         for (int i = 0; i < count; i++) {
             admit(item.action.apply(i));
         }
+        admit(offer("q", 1)); // polled dead letters are admitted for longer than offers
     }
 
     @Test
