@@ -371,7 +371,7 @@ final class QueueCore {
 
     private void consume(long sequence, int bytes) {
         cursor.consume(sequence);
-        reclaimer.onConsumed(sequence);
+        reclaimer.onConsumed(sequence, bytes);
         live--;
         liveBytes -= bytes;
         tail.remove(sequence);

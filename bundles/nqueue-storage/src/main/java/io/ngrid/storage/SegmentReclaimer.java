@@ -39,10 +39,11 @@ final class SegmentReclaimer {
         return wasDue;
     }
 
-    void onConsumed(long sequence) {
+    void onConsumed(long sequence, int bodyBytes) {
         QueueSegment segment = store.find(sequence);
         if (segment != null) {
-            due |= segment.release(1) == 0 || (segment.isSparse() && cursor.hasRanges(segment.first(), segment.last()));
+            due |= segment.releaseOne(bodyBytes) == 0
+                    || (segment.isSparse() && cursor.hasRanges(segment.first(), segment.last()));
         }
     }
 
@@ -66,7 +67,7 @@ final class SegmentReclaimer {
                 }
             });
         }
-        segment.setLive(live[0]);
+        segment.setLive(live[0], liveBytes[0]);
         return liveBytes[0];
     }
 

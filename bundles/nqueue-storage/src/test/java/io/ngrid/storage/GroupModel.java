@@ -26,6 +26,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /** A minimal node for storage tests. Its entries put and release bodies, and its state is the set of live bodies. */
 final class GroupModel {
@@ -40,6 +42,7 @@ final class GroupModel {
     private long applied;
     private long ticket;
     private long now;
+    BiFunction<Long, Long, byte[]> bodies = GroupModel::body;
     MemoryDisk disk;
     Storage storage;
     Group group;
@@ -87,9 +90,13 @@ final class GroupModel {
 
     /** Offers elements to queue 1 and returns the first sequence. */
     long offer(int count) {
-        long first = last.getOrDefault(1L, 0L) + 1;
+        return offer(1, count);
+    }
+
+    long offer(long queue, int count) {
+        long first = last.getOrDefault(queue, 0L) + 1;
         for (int i = 0; i < count; i++) {
-            add(true, 1, first + i);
+            add(true, queue, first + i);
         }
         flush();
         applyAll();
@@ -116,6 +123,15 @@ final class GroupModel {
         applyAll();
     }
 
+    /** Removes the selected elements, given their queue and sequence. */
+    void removeIf(BiPredicate<Long, Long> selected) {
+        live.forEach((queue, sequences) -> sequences.stream()
+                .filter(sequence -> selected.test(queue, sequence))
+                .forEach(sequence -> add(false, queue, sequence)));
+        flush();
+        applyAll();
+    }
+
     private void add(boolean put, long queue, long sequence) {
         LogEntry entry = entry(put, queue, sequence);
         appended.add(entry);
@@ -123,7 +139,7 @@ final class GroupModel {
     }
 
     private LogEntry entry(boolean put, long queue, long sequence) {
-        byte[] body = put && sharesBodies() ? body(queue, sequence) : new byte[0];
+        byte[] body = put && sharesBodies() ? bodies.apply(queue, sequence) : new byte[0];
         byte[] payload = ByteBuffer.allocate(17 + body.length)
                 .put((byte) (put ? 1 : 2))
                 .putLong(queue)
@@ -200,7 +216,7 @@ final class GroupModel {
             if (in.get() == 1) {
                 long queue = in.getLong();
                 long sequence = in.getLong();
-                group.bodies().put(queue, sequence, body(queue, sequence));
+                group.bodies().put(queue, sequence, bodies.apply(queue, sequence));
             } else {
                 long queue = in.getLong();
                 long sequence = in.getLong();
@@ -282,7 +298,7 @@ final class GroupModel {
         assertThat(live).isEqualTo(expected);
         assertThat(last).isEqualTo(expectedLast);
         live.forEach((queue, sequences) -> sequences.forEach(
-                sequence -> assertThat(group.bodies().read(queue, sequence)).isEqualTo(body(queue, sequence))));
+                sequence -> assertThat(group.bodies().read(queue, sequence)).isEqualTo(bodies.apply(queue, sequence))));
     }
 
     private static LiveBodies liveBodies(TreeMap<Long, TreeSet<Long>> live) {

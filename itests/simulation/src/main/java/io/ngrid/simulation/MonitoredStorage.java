@@ -272,6 +272,16 @@ final class MonitoredStorage implements Storage {
         }
 
         @Override
+        public boolean pollUnpinnedFiles() {
+            return checkpoints.pollUnpinnedFiles();
+        }
+
+        @Override
+        public void deleteObsoleteFiles() {
+            checkpoints.deleteObsoleteFiles();
+        }
+
+        @Override
         public IncomingSnapshot receive(long index, long epoch, long length, StorageId source) {
             return checkpoints.receive(index, epoch, length, source);
         }

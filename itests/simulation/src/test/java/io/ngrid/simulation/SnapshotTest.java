@@ -163,6 +163,29 @@ class SnapshotTest {
         assertThat(cluster.monitor().logs.epochsWithLeader()).isEqualTo(epochs);
     }
 
+    /** The transfer is abandoned after the last checkpoint of an idle cluster. */
+    @Test
+    void H40_senderDeletesConsumedSegmentsWhenTheTransferEnds() {
+        SimulatedCluster cluster = throttledCluster();
+        SimulatedNode leader = cluster.awaitLeader();
+        cluster.node(1).start();
+        cluster.time().runFor(3 * SimulatedCluster.SECOND);
+        cluster.node(1).pause();
+        cluster.await(leader.client().write(new QueueAction.Clear("orders"), TIMEOUT));
+
+        cluster.time().runFor(45 * SimulatedCluster.SECOND);
+        assertThat(queueBytes(leader)).as("pinned").isGreaterThan(700_000);
+        cluster.time().runFor(45 * SimulatedCluster.SECOND);
+        assertThat(queueBytes(leader)).isLessThan(2 * SEGMENT);
+    }
+
+    private static long queueBytes(SimulatedNode node) {
+        return node.disk().files().stream()
+                .filter(file -> file.contains("/queues/"))
+                .mapToLong(file -> node.disk().content(file).length)
+                .sum();
+    }
+
     /** The node never stays up long enough to receive the whole snapshot. */
     @Test
     void H16_restartedVoterResumesTransfer() {

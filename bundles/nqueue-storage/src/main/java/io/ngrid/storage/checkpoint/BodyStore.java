@@ -6,29 +6,19 @@ import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.Checkpoints.LiveBodies;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
-import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageOptions;
-import io.ngrid.storage.file.RecordWriter;
-import io.ngrid.storage.file.Records;
+import io.ngrid.storage.file.ParallelTasks;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
-import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.storage.segment.SegmentCompactor.Compaction;
 import io.ngrid.storage.segment.SegmentFiles;
-import io.ngrid.storage.segment.SplicedLayout;
-import io.ngrid.storage.segment.SplicedSegment;
-import io.ngrid.storage.segment.StoreMark;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,16 +41,21 @@ import org.slf4j.LoggerFactory;
  * deferred. The checkpoint therefore records the bodies and live counts as of the freeze, and log replay repeats the
  * releases.
  *
+ * <p>A checkpoint of thousands of queues takes seconds, in which one busy queue can fill the memory. It therefore
+ * {@linkplain #spill spills} the bodies that arrive meanwhile to segments that only later checkpoints list.
+ *
  * <p>The event loop and readers never wait for a lock [C2], however many bodies a checkpoint releases. Releases are
  * applied in batches so that the apply lane can run in between.
  */
 public final class BodyStore implements Bodies {
     private static final Logger LOG = LoggerFactory.getLogger(BodyStore.class);
-    private static final long FSYNC_INTERVAL_BYTES = 1 << 20;
     private static final long SEED_STEP = 0x9e37_79b9_7f4a_7c15L;
 
     /** Maximum number of idle segment files kept open, across all queues. */
     private static final int MAX_IDLE_FILES = 64;
+
+    /** A queue is spilled if its bodies in memory fill this fraction of a segment, which is worth the fsyncs. */
+    private static final int SPILL_DIVISOR = 64;
 
     private static final class Queue {
         final QueueStore store;
@@ -71,12 +66,14 @@ public final class BodyStore implements Bodies {
             this.store = store;
             this.memory = new PendingBodies(memoryBytes);
         }
+
+        boolean isEmpty() {
+            return store.segments().isEmpty() && store.compactor().replaced().isEmpty() && memory.isEmpty();
+        }
     }
 
     /** Maximum number of bodies released per lock acquisition. */
     static final int RELEASE_BATCH_SIZE = 1_000;
-
-    private record ReleasedRange(long queue, long first, long last) {}
 
     private final Disk disk;
     private final SegmentFiles files;
@@ -84,18 +81,24 @@ public final class BodyStore implements Bodies {
     private final long seed;
     private final long segmentBytes;
     private final PinnedFiles pins;
-    private final ByteBuffer buffer = ByteBuffer.allocate(RecordWriter.BUFFER_BYTES);
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
+    private volatile long memoryBytesAtFreeze;
     private volatile @Nullable LogSharing sharing;
-    private volatile Map<Long, Long> bytesByQueue = Map.of();
-    private long unsyncedBytes; // checkpoint thread only
+    private volatile DiskUse diskUse = DiskUse.NONE;
+
+    // Checkpoint thread only.
+    private Map<Long, List<ListedSegment>> published = Map.of();
+    private long memoryBytesAtSpill; // or at the freeze, before the first spill
 
     // Guarded by this.
     private @Nullable FrozenBounds activeFreeze;
     private BodyLocator locator = new BodyLocator(StorageOptions.NEVER);
-    private final Deque<ReleasedRange> deferred = new ArrayDeque<>();
+    private final DeferredReleases deferred = new DeferredReleases();
+
+    /** For each queue that was spilled during the active freeze, the last sequence whose release is deferred. */
+    private final Map<Long, Long> spillBounds = new HashMap<>();
 
     /**
      * @param pins the files that must not be deleted
@@ -117,40 +120,38 @@ public final class BodyStore implements Bodies {
 
     /** Opens the segments listed in a checkpoint and deletes all others. Must be called first. */
     void restore(Map<Long, List<ListedSegment>> listed) throws IOException {
-        for (Map.Entry<Long, List<ListedSegment>> entry : listed.entrySet()) {
-            Queue queue = new Queue(store(entry.getKey()), memoryBytes);
-            queues.put(entry.getKey(), queue); // register first, so that its files are closed on failure
+        // Register the queues first, so that their files are closed on failure.
+        listed.keySet().forEach(number -> queues.put(number, new Queue(store(number), memoryBytes)));
+        ParallelTasks.run(disk, List.copyOf(listed.entrySet()), entry -> unsealedBytes(entry.getValue()), entry -> {
+            Queue queue = queue(entry.getKey());
             queue.store.restore(entry.getValue());
             queue.lastPut = queue.store.lastSequence();
-        }
+        });
         Set<String> needed = listed.keySet().stream().map(String::valueOf).collect(Collectors.toSet());
-        for (String name : disk.list(directory)) {
-            if (Segments.isNumbered(name) && !needed.contains(name)) {
-                Segments.deleteTree(disk, Segments.path(directory, name));
-            }
-        }
+        Segments.deleteTrees(
+                disk,
+                directory,
+                disk.list(directory).stream()
+                        .filter(name -> Segments.isNumbered(name) && !needed.contains(name))
+                        .toList());
         if (disk.exists(directory)) {
             StorageFailures.forceDirectory(disk, directory);
         }
-        measure(listed);
+        published = listed;
+        diskUse = new DiskUse(stores());
     }
 
-    private void measure(Map<Long, List<ListedSegment>> listed) {
-        Map<Long, Long> sorted = new LinkedHashMap<>();
-        listed.entrySet().stream()
-                .map(queue -> Map.entry(
-                        queue.getKey(),
-                        queue.getValue().stream()
-                                .mapToLong(ListedSegment::length)
-                                .sum()))
-                .sorted(Map.Entry.<Long, Long>comparingByValue().reversed())
-                .forEach(queue -> sorted.put(queue.getKey(), queue.getValue()));
-        bytesByQueue = Collections.unmodifiableMap(sorted);
+    private static long unsealedBytes(List<ListedSegment> segments) {
+        return segments.stream()
+                .filter(segment -> !segment.sealed())
+                .mapToLong(ListedSegment::length)
+                .sum();
     }
 
-    @Override
-    public Map<Long, Long> diskBytesByQueue() {
-        return bytesByQueue;
+    private Map<Long, QueueStore> stores() {
+        Map<Long, QueueStore> stores = new TreeMap<>();
+        queues.forEach((number, queue) -> stores.put(number, queue.store));
+        return stores;
     }
 
     @Override
@@ -178,21 +179,13 @@ public final class BodyStore implements Bodies {
     public synchronized void release(long queue, long first, long last) {
         FrozenBounds frozen = activeFreeze;
         long bound = frozen == null ? 0 : frozen.bounds().getOrDefault(queue, 0L);
+        bound = Math.max(bound, spillBounds.getOrDefault(queue, 0L));
         if (first <= bound) {
-            defer(queue, first, Math.min(last, bound));
+            deferred.add(queue, first, Math.min(last, bound));
         }
         if (last > bound) {
             releaseNow(queue, Math.max(first, bound + 1), last);
         }
-    }
-
-    private void defer(long queue, long first, long last) {
-        ReleasedRange previous = deferred.peekLast();
-        boolean contiguous = previous != null && previous.queue == queue && previous.last + 1 == first;
-        if (contiguous) {
-            deferred.removeLast();
-        }
-        deferred.add(new ReleasedRange(queue, contiguous ? previous.first : first, last));
     }
 
     @Override
@@ -241,6 +234,7 @@ public final class BodyStore implements Bodies {
         queues.forEach((number, queue) -> bounds.put(number, queue.lastPut));
         FrozenBounds frozen = new FrozenBounds(index, epoch, time, bounds);
         activeFreeze = frozen;
+        memoryBytesAtFreeze = memoryBytes.get();
         return frozen;
     }
 
@@ -255,41 +249,75 @@ public final class BodyStore implements Bodies {
      * checkpoint thread only.
      */
     Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live) throws IOException {
-        synchronized (this) {
-            if (activeFreeze != frozen) {
-                throw new IllegalStateException("the freeze at index " + frozen.index() + " is not the latest");
+        checkActive(frozen);
+        QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
+        LogSharing.plan(sharing, unwritten(frozen.bounds()), segments())
+                .forEach((number, runs) -> appends.add(queue(number).store, runs, 0));
+        memoryBytesAtSpill = memoryBytesAtFreeze;
+        appends.write(() -> {
+            if (hasGrownSince(memoryBytesAtSpill)) {
+                spill(frozen, appends);
+                memoryBytesAtSpill = memoryBytes.get();
             }
-        }
-        Map<QueueStore, StoreMark> marks = new LinkedHashMap<>();
-        try {
-            for (Map.Entry<Long, List<LogSharing.Run>> runs :
-                    LogSharing.plan(sharing, unwritten(frozen), segments()).entrySet()) {
-                QueueStore store = Objects.requireNonNull(queues.get(runs.getKey())).store;
-                marks.put(store, store.mark());
-                for (LogSharing.Run run : runs.getValue()) {
-                    SplicedSegment.Source source = run.source();
-                    if (source == null || !store.appendSpliced(run.first(), frozen.time(), source, run::writeTo)) {
-                        run.writeTo((sequence, body, logOffset) -> append(store, sequence, frozen, body));
-                    }
-                }
-                store.force();
-            }
-        } catch (IOException e) {
-            marks.forEach((store, mark) -> undo(store, mark, e));
-            throw e;
-        }
-        Set<QueueSegment> wasteful = LogSharing.wasteful(segments());
-        for (Map.Entry<Long, Queue> queue : queues.entrySet()) {
-            if (frozen.bounds().containsKey(queue.getKey())) {
-                compact(frozen, queue.getKey(), queue.getValue().store, live, wasteful);
-            }
-        }
+        });
+        Map<Long, QueueStore> stores = stores();
+        new SpaceReclaimer(disk, stores, frozen.bounds(), segmentBytes, live, new ReclaimerHost(frozen)).run();
+        diskUse = new DiskUse(stores);
         return list(frozen);
     }
 
-    private Map<Long, List<PendingBodies.Batch>> unwritten(FrozenBounds frozen) {
+    private synchronized void checkActive(FrozenBounds frozen) {
+        if (activeFreeze != frozen) {
+            throw new IllegalStateException("the freeze at index " + frozen.index() + " is not the latest");
+        }
+    }
+
+    /** Whether enough bodies have arrived to interrupt long work. They also guarantee another checkpoint. */
+    private boolean hasGrownSince(long earlierMemoryBytes) {
+        return memoryBytes.get() - earlierMemoryBytes >= segmentBytes / 2;
+    }
+
+    /**
+     * Writes and evicts all bodies of the queues that have many in memory. Those that arrived after the freeze start a
+     * new segment, so every segment is either wholly part of this checkpoint or not at all.
+     */
+    private void spill(FrozenBounds frozen, QueueAppends checkpoint) throws IOException {
+        List<Long> busy = queues.keySet().stream()
+                .filter(number -> queue(number).memory.heapBytes() * SPILL_DIVISOR >= segmentBytes)
+                .toList();
+        checkpoint.commit(busy.stream().map(number -> queue(number).store).toList());
+        Map<Long, Long> bounds = new TreeMap<>();
+        synchronized (this) {
+            checkActive(frozen);
+            busy.forEach(number -> bounds.put(number, queue(number).lastPut));
+            spillBounds.putAll(bounds);
+        }
+        QueueAppends later = new QueueAppends(disk, directory, frozen.time());
+        // Nothing is shared, because the frozen state cannot tell how much of such a log segment is live.
+        LogSharing.plan(null, unwritten(bounds), List.of())
+                .forEach((number, runs) ->
+                        later.add(queue(number).store, runs, frozen.bounds().getOrDefault(number, 0L)));
+        later.write(() -> {});
+        evict(bounds);
+    }
+
+    private void evict(Map<Long, Long> bounds) {
+        bounds.forEach((number, bound) -> {
+            Queue queue = queues.get(number);
+            if (queue != null) {
+                queue.memory.remove(0, bound);
+            }
+        });
+    }
+
+    /** Only the checkpoint thread removes queues. */
+    private Queue queue(long number) {
+        return Objects.requireNonNull(queues.get(number));
+    }
+
+    private Map<Long, List<PendingBodies.Batch>> unwritten(Map<Long, Long> bounds) {
         Map<Long, List<PendingBodies.Batch>> unwritten = new LinkedHashMap<>();
-        frozen.bounds().forEach((number, bound) -> {
+        bounds.forEach((number, bound) -> {
             Queue queue = queues.get(number);
             if (queue != null && queue.store.lastSequence() < bound) {
                 unwritten.put(number, queue.memory.batches(queue.store.lastSequence(), bound));
@@ -304,64 +332,28 @@ public final class BodyStore implements Bodies {
                 .toList();
     }
 
-    /** Syncs periodically, because one large fsync would delay the fsyncs of the log. */
-    private void append(QueueStore store, long sequence, FrozenBounds frozen, ByteBuffer body) throws IOException {
-        unsyncedBytes += Records.size(body.remaining());
-        store.append(sequence, frozen.time(), body);
-        if (unsyncedBytes >= FSYNC_INTERVAL_BYTES) {
-            store.force();
-            unsyncedBytes = 0;
-        }
-    }
+    private final class ReclaimerHost implements SpaceReclaimer.Host {
+        private final FrozenBounds frozen;
 
-    /**
-     * Compacts sparse segments, so that one old element does not retain a lot of space. The originals are deleted once
-     * a checkpoint that lists the copies is published.
-     */
-    private void compact(
-            FrozenBounds frozen, long number, QueueStore store, LiveBodies live, Set<QueueSegment> wasteful) {
-        if (store.segments().stream().noneMatch(segment -> segment.isSparse() || wasteful.contains(segment))) {
-            return;
+        ReclaimerHost(FrozenBounds frozen) {
+            this.frozen = frozen;
         }
-        LongPredicate isLive = live.of(number);
-        try {
-            for (QueueSegment sparse = nextToCompact(store, isLive, wasteful);
-                    sparse != null;
-                    sparse = nextToCompact(store, isLive, wasteful)) {
-                Compaction copied = store.compactor().compactToNewFile(sparse, isLive);
-                if (!replace(frozen, store, copied)) {
-                    store.compactor().drop(copied.copy());
-                    throw new IllegalStateException("queue " + number + ": of " + copied.run() + " "
-                            + copied.copy().count() + " elements are live, or a concurrent freeze occurred");
+
+        @Override
+        public boolean replace(QueueStore store, Compaction copied) {
+            synchronized (BodyStore.this) {
+                boolean valid = activeFreeze == frozen && copied.isComplete(); // releases are deferred while frozen
+                if (valid) {
+                    store.replace(copied);
                 }
+                return valid;
             }
-        } catch (IOException e) { // out of space [D3]; the segments stay uncompacted
-            LOG.warn("event=copy_failed queue={} reason=\"{}\"", number, Printable.message(e.getMessage()));
         }
-    }
 
-    private static @Nullable QueueSegment nextToCompact(
-            QueueStore store, LongPredicate isLive, Set<QueueSegment> wasteful) {
-        QueueSegment sparse = store.compactor().first(isLive);
-        return sparse != null ? sparse : store.compactor().firstOf(wasteful);
-    }
-
-    private synchronized boolean replace(FrozenBounds frozen, QueueStore store, Compaction copied) {
-        boolean valid = activeFreeze == frozen && copied.isComplete(); // releases are deferred while frozen
-        if (valid) {
-            store.compactor().replace(copied);
-        }
-        return valid;
-    }
-
-    private static void undo(QueueStore store, StoreMark mark, IOException cause) {
-        try {
-            store.rollBack(mark);
-        } catch (ShortageException e) { // the next checkpoint overwrites the remains, or the next startup removes them
-            LOG.debug("a half-written checkpoint stays on disk: {}", e.getMessage());
-        } catch (IOException e) {
-            cause.addSuppressed(e);
-            throw new StorageException("cannot roll back a half-written checkpoint: " + e.getMessage(), cause);
+        /** Each checkpoint may still read twice as much as it wrote, so that compaction keeps up with the traffic. */
+        @Override
+        public boolean shouldPostpone(long workBytes) {
+            return hasGrownSince(memoryBytesAtSpill) && workBytes > 2 * memoryBytesAtFreeze;
         }
     }
 
@@ -370,18 +362,18 @@ public final class BodyStore implements Bodies {
             throw new IllegalStateException("a concurrent freeze occurred while writing checkpoint " + frozen.index());
         }
         Map<Long, List<ListedSegment>> listed = new TreeMap<>();
-        for (Long number : frozen.bounds().keySet()) {
+        frozen.bounds().forEach((number, bound) -> {
             Queue queue = queues.get(number);
             List<ListedSegment> segments = queue == null
                     ? List.of()
                     : queue.store.segments().stream()
-                            .filter(s -> s.live() > 0)
+                            .filter(s -> s.live() > 0 && s.first() <= bound)
                             .map(QueueSegment::listed)
                             .toList();
             if (!segments.isEmpty()) {
                 listed.put(number, segments);
             }
-        }
+        });
         return listed;
     }
 
@@ -389,73 +381,84 @@ public final class BodyStore implements Bodies {
      * Called after a checkpoint is published. Evicts the bodies it persisted and deletes the segments it does not list.
      */
     void onPublished(FrozenBounds frozen, Map<Long, List<ListedSegment>> listed) {
-        frozen.bounds().forEach((number, bound) -> {
-            Queue queue = queues.get(number);
-            if (queue != null) {
-                queue.memory.remove(0, bound);
+        evict(frozen.bounds());
+        releaseAllDeferred(frozen);
+        published = listed;
+        deleteObsoleteSegments();
+    }
+
+    /**
+     * Deletes the unneeded segments that are not pinned, and the directories of queues that have no bodies left. While
+     * new bodies fill the memory, it leaves all but the largest to the next checkpoint.
+     */
+    void deleteObsoleteSegments() {
+        List<Cleanup> cleanups = new ArrayList<>();
+        queues.forEach((number, queue) -> {
+            List<QueueSegment> unused =
+                    obsolete(number, queue.store.segments().stream().filter(s -> s.live() == 0));
+            List<QueueSegment> replaced = obsolete(number, queue.store.compactor().replaced().stream());
+            if (!unused.isEmpty() || !replaced.isEmpty() || queue.isEmpty()) {
+                cleanups.add(new Cleanup(number, queue, unused, replaced));
             }
         });
-        releaseAllDeferred(frozen);
-        for (Long number : frozen.bounds().keySet()) {
-            Queue queue = queues.get(number);
-            if (queue != null) {
-                deleteUnlisted(number, queue, listed.getOrDefault(number, List.of()));
-            }
-        }
-        measure(listed);
-    }
-
-    private void deleteUnlisted(long number, Queue queue, List<ListedSegment> needed) {
-        Set<Long> firsts = needed.stream().map(ListedSegment::first).collect(Collectors.toSet());
+        long memoryBytesBefore = memoryBytes.get();
         try {
-            for (QueueSegment segment : queue.store.segments()) {
-                if (!firsts.contains(segment.first()) && !pins.contains(segment.path())) {
-                    queue.store.delete(segment);
+            for (List<Cleanup> round : ParallelTasks.rounds(cleanups, Cleanup::bytes)) {
+                ParallelTasks.run(disk, round, this::clean);
+                if (hasGrownSince(memoryBytesBefore)) {
+                    break;
                 }
             }
-            for (QueueSegment segment : queue.store.compactor().replaced()) {
-                if (!pins.contains(segment.path())) {
-                    queue.store.compactor().drop(segment);
-                }
-            }
-            boolean empty;
-            synchronized (this) {
-                empty = queue.store.segments().isEmpty()
-                        && queue.store.compactor().replaced().isEmpty()
-                        && queue.memory.isEmpty();
-                if (empty) {
-                    queues.remove(number);
-                }
-            }
-            if (empty) {
-                disk.delete(Segments.path(directory, String.valueOf(number)));
-            }
-        } catch (IOException e) { // deleted at the next startup
-            LOG.warn("event=release_failed queue={} reason=\"{}\"", number, Printable.message(e.getMessage()));
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "delete the obsolete segments in " + directory, e);
+        }
+        diskUse = new DiskUse(stores());
+    }
+
+    private record Cleanup(long number, Queue queue, List<QueueSegment> unused, List<QueueSegment> replaced) {
+        long bytes() {
+            return Stream.concat(unused.stream(), replaced.stream())
+                    .mapToLong(QueueSegment::length)
+                    .sum();
         }
     }
 
+    /** A segment that is unused in memory is still needed for recovery while the published checkpoint lists it. */
+    private List<QueueSegment> obsolete(long number, Stream<QueueSegment> unused) {
+        List<ListedSegment> listed = published.getOrDefault(number, List.of());
+        return unused.filter(segment -> listed.stream().noneMatch(segment::isListedAs) && !pins.retains(segment.path()))
+                .toList();
+    }
+
+    private void clean(Cleanup cleanup) {
+        try {
+            for (QueueSegment segment : cleanup.unused) {
+                cleanup.queue.store.delete(segment);
+            }
+            for (QueueSegment segment : cleanup.replaced) {
+                cleanup.queue.store.compactor().drop(segment);
+            }
+            if (removeIfEmpty(cleanup.number, cleanup.queue)) {
+                disk.delete(Segments.path(directory, String.valueOf(cleanup.number)));
+            }
+        } catch (IOException e) { // deleted after the next checkpoint, or at the next startup
+            LOG.warn("event=release_failed queue={} reason=\"{}\"", cleanup.number, Printable.message(e.getMessage()));
+        }
+    }
+
+    private synchronized boolean removeIfEmpty(long number, Queue queue) {
+        return queue.isEmpty() && queues.remove(number, queue);
+    }
+
+    /** The size of the files as of the last checkpoint. Any thread; takes no time per queue. */
     public long diskBytes() {
-        long bytes = 0;
-        Set<Long> counted = new HashSet<>();
-        for (Queue queue : queues.values()) { // no streams: the event loop calls this for every status update
-            for (QueueSegment segment : queue.store.segments()) {
-                bytes += diskBytes(segment, counted);
-            }
-            for (QueueSegment segment : queue.store.compactor().replaced()) {
-                bytes += diskBytes(segment, counted);
-            }
-        }
-        return bytes;
+        LogSharing log = sharing;
+        return diskUse.bytes(log == null ? 0 : log.firstSegment());
     }
 
-    /** Includes a shared log segment once, after the log has released it. */
-    private long diskBytes(QueueSegment segment, Set<Long> counted) {
-        SplicedLayout layout = segment.spliced();
-        LogSharing log = sharing;
-        boolean owns =
-                layout != null && log != null && !log.isInLog(layout.logSegment()) && counted.add(layout.logSegment());
-        return segment.diskBytes() + (layout != null && owns ? layout.logBytes() : 0);
+    @Override
+    public Map<Long, Long> diskBytesByQueue() {
+        return diskUse.byQueue();
     }
 
     public void closeFiles() throws IOException {
@@ -482,17 +485,14 @@ public final class BodyStore implements Bodies {
         }
         long more = RELEASE_BATCH_SIZE;
         while (more > 0) {
-            ReleasedRange next = deferred.poll();
+            DeferredReleases.Range next = deferred.take(more);
             if (next == null) {
                 activeFreeze = null;
+                spillBounds.clear();
                 return false;
             }
-            long last = Math.min(next.last, next.first + more - 1);
-            releaseNow(next.queue, next.first, last);
-            if (last < next.last) {
-                deferred.addFirst(new ReleasedRange(next.queue, last + 1, next.last));
-            }
-            more -= last - next.first + 1;
+            releaseNow(next.queue(), next.first(), next.last());
+            more -= next.last() - next.first() + 1;
         }
         return true;
     }
@@ -507,14 +507,7 @@ public final class BodyStore implements Bodies {
     }
 
     private QueueStore store(long queue) {
-        return new QueueStore(
-                files,
-                Segments.path(directory, String.valueOf(queue)),
-                queue,
-                seed + queue * SEED_STEP,
-                segmentBytes,
-                Preallocation.Mode.NEVER,
-                0,
-                buffer);
+        return QueueStore.forCheckpoints(
+                files, Segments.path(directory, String.valueOf(queue)), queue, seed + queue * SEED_STEP, segmentBytes);
     }
 }

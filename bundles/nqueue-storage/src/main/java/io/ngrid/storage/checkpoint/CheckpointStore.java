@@ -246,7 +246,7 @@ public final class CheckpointStore implements Checkpoints {
 
     /** Returns false if the file is pinned. */
     private boolean delete(String path) {
-        if (pins.contains(path)) {
+        if (pins.retains(path)) {
             return false;
         }
         try {
@@ -265,6 +265,25 @@ public final class CheckpointStore implements Checkpoints {
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + file.path, e);
         }
+    }
+
+    @Override
+    public boolean pollUnpinnedFiles() {
+        return pins.pollUnpinned();
+    }
+
+    @Override
+    public void deleteObsoleteFiles() {
+        if (failure != null) { // it is unknown which checkpoint a restart would find [D1]
+            return;
+        }
+        try {
+            bodies.deleteObsoleteSegments();
+        } catch (StorageException e) {
+            failure = e; // [D1]
+            throw e;
+        }
+        obsoleteFiles.removeIf(this::delete);
     }
 
     @Override

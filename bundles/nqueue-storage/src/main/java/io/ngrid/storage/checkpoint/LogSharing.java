@@ -10,24 +10,19 @@ import io.ngrid.storage.segment.SplicedSegment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which bodies a checkpoint leaves in the log instead of copying them, and which it copies later. A shared log
- * segment outlives the log's compaction, so sharing is worth its space only while enough of the segment is live.
+ * Decides which bodies a checkpoint leaves in the log instead of copying them. A shared log segment outlives the
+ * log's compaction, so sharing is worth its space only while enough of it is live; see {@link SpaceReclaimer}.
  */
 public final class LogSharing {
     /** A log segment is shared if at least a quarter of it is live. */
     private static final int SHARE_DIVISOR = 4;
-
-    /** Its remaining bodies are copied once less than an eighth is live. */
-    private static final int COPY_DIVISOR = 8;
 
     /** A smaller part of a log segment does not justify two more files for a queue. */
     private static final int PART_DIVISOR = 64;
@@ -56,9 +51,15 @@ public final class LogSharing {
         private final List<Long> payloadOffsets = new ArrayList<>();
         private @Nullable LogSegment segment;
         private long bytesInLog;
+        private long bytes;
 
         long first() {
             return batches.get(0).first();
+        }
+
+        /** The size of the bodies' records. */
+        long bytes() {
+            return bytes;
         }
 
         /** The log segment to share; null if the bodies are to be copied. */
@@ -113,6 +114,7 @@ public final class LogSharing {
                 runs.add(run);
             }
             run.batches.add(batch);
+            run.bytes += batch.recordBytes();
             run.payloadOffsets.add(location == null ? SplicedSegment.NOT_IN_LOG : location.offset());
             if (location != null) {
                 long bytes = batch.bytesInEntry();
@@ -129,38 +131,20 @@ public final class LogSharing {
         return location == null || location.segment().header.size() > MAX_SEGMENT_BYTES ? null : location;
     }
 
-    /** The segments that keep a mostly unused log segment from being freed. */
-    static Set<QueueSegment> wasteful(List<QueueSegment> segments) {
-        Map<Long, Long> live = liveBytes(segments);
-        Set<QueueSegment> wasteful = new HashSet<>();
-        for (QueueSegment segment : segments) {
-            SplicedLayout layout = segment.spliced();
-            if (layout != null
-                    && segment.live() > 0
-                    && live.getOrDefault(layout.logSegment(), 0L) * COPY_DIVISOR < layout.logBytes()) {
-                wasteful.add(segment);
-            }
-        }
-        return wasteful;
-    }
-
-    /** Estimates the live bytes of each shared log segment, by its number. */
+    /** A lower bound on the live bytes of each shared log segment, by its number. */
     private static Map<Long, Long> liveBytes(List<QueueSegment> segments) {
         Map<Long, Long> live = new HashMap<>();
         for (QueueSegment segment : segments) {
             SplicedLayout layout = segment.spliced();
             if (layout != null) {
-                live.merge(
-                        layout.logSegment(),
-                        (layout.length() - layout.keptBytes()) * segment.live() / segment.count(),
-                        Long::sum);
+                live.merge(layout.logSegment(), segment.liveBytes(), Long::sum);
             }
         }
         return live;
     }
 
-    /** Whether the log still has a segment, and counts it as its own disk use. */
-    boolean isInLog(long segment) {
-        return segment >= log.firstSegment();
+    /** The log counts the segments from this number onwards as its own disk use. */
+    long firstSegment() {
+        return log.firstSegment();
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.storage.file.Records;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,6 +54,15 @@ final class PendingBodies {
                 if (!chunk.released[at] && chunk.payloadOffset(at) != BodyLocator.NOT_FOUND) {
                     bytes += chunk.ends[at] - chunk.starts[at];
                 }
+            }
+            return bytes;
+        }
+
+        /** The size of its records in a segment. */
+        long recordBytes() {
+            long bytes = 0;
+            for (int at = (int) (first - chunk.first); at <= last - chunk.first; at++) {
+                bytes += chunk.released[at] ? 0 : Records.size(chunk.ends[at] - chunk.starts[at]);
             }
             return bytes;
         }
@@ -205,6 +215,11 @@ final class PendingBodies {
             }
         }
         return batches;
+    }
+
+    /** The heap that the bodies use. Takes time per batch. */
+    long heapBytes() {
+        return chunks.values().stream().mapToLong(Chunk::bytes).sum();
     }
 
     boolean isEmpty() {

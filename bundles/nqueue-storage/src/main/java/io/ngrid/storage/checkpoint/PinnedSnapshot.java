@@ -11,8 +11,10 @@ import io.ngrid.storage.segment.SplicedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ public final class PinnedSnapshot implements Snapshot {
     private final String bodies;
     private final List<String> paths = new ArrayList<>();
     private final List<Long> lengths = new ArrayList<>();
+    private final long[] starts;
     private final long length;
     private @Nullable DiskFile open;
     private int openFile;
@@ -45,7 +48,13 @@ public final class PinnedSnapshot implements Snapshot {
                 lengths.add(segment.length());
             }
         }
-        this.length = lengths.stream().mapToLong(Long::longValue).sum();
+        this.starts = new long[lengths.size()];
+        long end = 0;
+        for (int i = 0; i < starts.length; i++) {
+            starts[i] = end;
+            end += lengths.get(i);
+        }
+        this.length = end;
         pins.pin(paths);
     }
 
@@ -93,11 +102,10 @@ public final class PinnedSnapshot implements Snapshot {
 
     @Override
     public byte[] read(long position, int max) {
-        int file = 0;
-        long offset = position;
-        while (offset >= lengths.get(file)) {
-            offset -= lengths.get(file++);
-        }
+        Objects.checkIndex(position, length);
+        int found = Arrays.binarySearch(starts, position);
+        int file = found >= 0 ? found : -found - 2;
+        long offset = position - starts[file];
         String path = paths.get(file);
         try {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(max, lengths.get(file) - offset));

@@ -327,6 +327,11 @@ public final class NioDisk implements Disk {
         return new NioDirectory(resolve(directory));
     }
 
+    @Override
+    public void runOnThreads(int threads, Runnable worker) {
+        TemporaryThreads.run(threads, worker);
+    }
+
     private final class NioDirectory implements OpenDirectory {
         private final Path path;
 

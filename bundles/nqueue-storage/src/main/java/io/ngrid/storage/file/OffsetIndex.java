@@ -46,6 +46,13 @@ public final class OffsetIndex {
         return found < 0 ? -1 : offsets[found];
     }
 
+    /** Returns the distance from the first indexed record after the given number to the last indexed record. */
+    public synchronized long spanAfter(long number) {
+        int found = Arrays.binarySearch(numbers, 0, count, number);
+        int slot = found >= 0 ? found + 1 : -found - 1;
+        return slot < count ? offsets[count - 1] - offsets[slot] : 0;
+    }
+
     /** Removes the entries from the given number onwards. */
     public synchronized void truncate(long fromNumber) {
         while (count > 0 && numbers[count - 1] >= fromNumber) {

@@ -13,8 +13,8 @@ public final class RecordWriter {
     private static final byte[] PADDING = new byte[Records.ALIGNMENT];
 
     private final Checksum checksum;
-    private final ByteBuffer buffer;
     private final ByteBuffer header = ByteBuffer.allocate(Records.HEADER);
+    private ByteBuffer buffer;
     private DiskFile file;
     private long base;
     private long offset;
@@ -38,6 +38,11 @@ public final class RecordWriter {
         base = newBase;
         offset = newOffset;
         previousCrc = newPreviousCrc;
+    }
+
+    /** Continues with another, empty buffer. Records that have not been drained are discarded. */
+    public void useBuffer(ByteBuffer newBuffer) {
+        buffer = newBuffer;
     }
 
     /** Returns the file offset of the next record. */

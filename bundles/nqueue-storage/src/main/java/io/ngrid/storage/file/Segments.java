@@ -89,10 +89,24 @@ public final class Segments {
 
     /** Deletes a directory tree bottom-up and syncs each directory. Does not follow symbolic links. */
     public static void deleteTree(Disk disk, String directory) throws IOException {
+        deleteTree(disk, directory, true);
+    }
+
+    /** Deletes several trees in a directory, which is not synced. */
+    public static void deleteTrees(Disk disk, String directory, List<String> names) throws IOException {
+        ParallelTasks.run(disk, names, name -> deleteTree(disk, path(directory, name), false));
+    }
+
+    /** @param mayStartThreads false within a parallel task, which bounds the number of threads */
+    private static void deleteTree(Disk disk, String directory, boolean mayStartThreads) throws IOException {
         disk.deleteInvalidNames(directory);
         List<String> names = disk.isLink(directory) ? List.of() : disk.list(directory);
-        for (String name : names) {
-            deleteTree(disk, path(directory, name));
+        if (mayStartThreads && names.size() > ParallelTasks.TASKS_PER_THREAD) {
+            deleteTrees(disk, directory, names);
+        } else {
+            for (String name : names) {
+                deleteTree(disk, path(directory, name), mayStartThreads);
+            }
         }
         if (!names.isEmpty()) {
             StorageFailures.forceDirectory(disk, directory);

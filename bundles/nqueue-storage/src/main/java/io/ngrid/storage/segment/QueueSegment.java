@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,10 @@ public final class QueueSegment {
     long count;
     private long bytes;
     private final AtomicLong live = new AtomicLong();
+    private LiveBytes liveBytes = new LiveBytes();
+
+    /** No later element has been released. Maintained only for a replicated queue. */
+    private long highestReleased;
 
     QueueSegment(String path, int copy, DiskFile file, SegmentHeader header) {
         this.path = path;
@@ -81,6 +86,24 @@ public final class QueueSegment {
             throw e;
         }
         return new QueueSegment(path, 0, files.manage(path, file), header);
+    }
+
+    /**
+     * Creates a segment under its final name, without any fsync. A crash may leave it without a header, so recovery must
+     * ignore it until a checkpoint lists it.
+     */
+    static QueueSegment createUnsynced(SegmentFiles files, String directory, SegmentHeader header) throws IOException {
+        Disk disk = files.disk();
+        String path = Segments.path(directory, name(header.number(), 0));
+        disk.delete(path);
+        DiskFile file = files.manage(path, disk.open(path, true));
+        try {
+            file.write(new ByteBuffer[] {header.encode()}, 0);
+        } catch (IOException | RuntimeException e) {
+            discard(disk, file, path, e);
+            throw e;
+        }
+        return new QueueSegment(path, 0, file, header);
     }
 
     /** Closes and deletes the file of a segment whose creation failed. */
@@ -223,17 +246,68 @@ public final class QueueSegment {
         return live.get();
     }
 
-    public void setLive(long elements) {
+    /** Returns a lower bound on the size of the unreleased elements' records. */
+    public long liveBytes() {
+        long bound = liveBytes.atLeast(live());
+        return highestReleased == 0 ? bound : Math.max(bound, offsets.spanAfter(highestReleased));
+    }
+
+    void setLive(long elements) {
         live.set(elements);
+    }
+
+    /** Sets the number of unreleased elements, and the total length of their bodies. */
+    public void setLive(long elements, long bodyBytes) {
+        live.set(elements);
+        liveBytes = LiveBytes.ofTotal(elements, bodyBytes);
+    }
+
+    /** Sets the number of unreleased elements from a checkpoint, which does not record their size. */
+    void restoreLive(long elements) {
+        setLive(elements, elements == count ? bytes : 0);
+        highestReleased = elements == count ? 0 : last;
     }
 
     void addLive() {
         live.incrementAndGet();
     }
 
-    /** Marks a number of elements as released and returns how many remain. */
-    public long release(long elements) {
-        return live.addAndGet(-elements);
+    /** Marks an element of a known size as released, and returns how many remain. */
+    public long releaseOne(int bodyBytes) {
+        liveBytes.remove(1, bodyBytes);
+        return live.decrementAndGet();
+    }
+
+    /** Marks the elements in {@code [from, to]} as released, and returns how many remain. */
+    long release(long from, long to) {
+        liveBytes.release(from, to);
+        highestReleased = Math.max(highestReleased, to);
+        return live.addAndGet(from - to - 1);
+    }
+
+    /** Reads the segment to make {@link #liveBytes} exact. No element may be released meanwhile. */
+    public void measure(LongPredicate isLive) throws IOException {
+        LiveBytes.Measurement measurement = new LiveBytes.Measurement(length);
+        RecordReader reader = reader(length, RANGE_WINDOW);
+        long found = 0;
+        long released = 0;
+        for (long at = SegmentHeader.BYTES; at < length; at += reader.size()) {
+            if (!reader.read(at)) {
+                throw corruption(at, "invalid record");
+            }
+            if (reader.kind() == Records.ELEMENT && isLive.test(reader.index())) {
+                measurement.add(reader.index(), reader.payloadLength());
+                found++;
+            } else if (reader.kind() == Records.ELEMENT) {
+                released = reader.index();
+            }
+        }
+        if (found != live()) {
+            throw new IllegalStateException(
+                    path + ": the state refers to " + found + " elements, but " + live() + " are unreleased");
+        }
+        liveBytes = measurement.finish();
+        highestReleased = released;
     }
 
     /** Returns the segment's start position in the queue's log. */
@@ -264,9 +338,19 @@ public final class QueueSegment {
         return header.size() > 0;
     }
 
-    /** Returns whether so few elements are live that the segment should be compacted. */
+    /** Returns whether less than an eighth of the segment may be live. */
+    public boolean mayBeSparse() {
+        return live() < count && liveBytes() * 8 < length;
+    }
+
+    /** Returns whether a standalone queue, which knows the size of every released element, should compact it. */
     public boolean isSparse() {
-        return sealed && !corrupt && live() * 8 < count;
+        return sealed && !corrupt && mayBeSparse();
+    }
+
+    /** Returns whether the segment is still being filled, or appears to be consumed in order. */
+    public boolean isInUse() {
+        return !sealed || highestReleased < last;
     }
 
     public RecordReader reader(long end, int windowBytes) {
@@ -282,6 +366,7 @@ public final class QueueSegment {
         last = sequence;
         count++;
         bytes += body;
+        liveBytes.add(body);
     }
 
     /** The end of an unsealed segment, with the CRC of its last record. */
@@ -290,6 +375,7 @@ public final class QueueSegment {
     /** Discards the elements after an earlier end, in memory only. None of them may have been released. */
     void rollBack(End end) {
         live.addAndGet(end.count - count);
+        liveBytes.remove(count - end.count, bytes - end.bytes);
         length = end.length;
         last = end.last;
         count = end.count;
@@ -502,6 +588,11 @@ public final class QueueSegment {
     /** Describes this segment for a checkpoint. */
     public QueueStore.ListedSegment listed() {
         return new QueueStore.ListedSegment(first(), copy, length, sealed, live());
+    }
+
+    /** Returns whether a checkpoint's entry names this file, with any length. */
+    public boolean isListedAs(QueueStore.ListedSegment listed) {
+        return listed.first() == first() && listed.copy() == copy;
     }
 
     @Override

@@ -27,6 +27,7 @@ public final class QueueStore {
     public static final int MAX_IDLE_FILES = 8;
 
     private static final byte[] EMPTY = new byte[0];
+    private static final ByteBuffer NO_BUFFER = ByteBuffer.wrap(EMPTY);
 
     /** A segment as listed in a checkpoint. {@code copy} counts how many times it has been compacted. */
     public record ListedSegment(long first, int copy, long length, boolean sealed, long live) {
@@ -41,11 +42,13 @@ public final class QueueStore {
     private final long owner;
     private final long seed;
     private final long segmentBytes;
-    private final ByteBuffer buffer;
     private final SegmentList segments = new SegmentList();
     private final SegmentCompactor compactor;
     private final UnsyncedSegments unsynced;
+    private ByteBuffer buffer;
     private @Nullable RecordWriter writer;
+    private boolean syncsNamesLater;
+    private boolean hasUnsyncedNames;
     private boolean directoryExists;
     private boolean dirty;
     private long lastSequence;
@@ -80,13 +83,33 @@ public final class QueueStore {
         this.buffer = buffer;
     }
 
+    /**
+     * Creates a store whose valid files are those that a checkpoint lists, so a new file needs no fsync until then.
+     * Before it lists a file, the caller must call {@link #force} and {@link #forceNames}, and for the store's first
+     * segment also sync the parent directory.
+     */
+    public static QueueStore forCheckpoints(
+            SegmentFiles files, String directory, long owner, long seed, long segmentBytes) {
+        QueueStore store =
+                new QueueStore(files, directory, owner, seed, segmentBytes, Preallocation.Mode.NEVER, 0, NO_BUFFER);
+        store.syncsNamesLater = true;
+        return store;
+    }
+
+    /** Replaces the buffer, so that an idle store needs none. Records that have not been written are discarded. */
+    public void resizeBuffer(int bytes) {
+        buffer = bytes == 0 ? NO_BUFFER : ByteBuffer.allocate(bytes);
+        if (writer != null) {
+            writer.useBuffer(buffer);
+        }
+    }
+
     /** Opens the listed segments, truncates them to their listed lengths and deletes all others. */
     public void restore(List<ListedSegment> listed) throws IOException {
         deleteOthers(listed);
         for (ListedSegment entry : listed) {
             QueueSegment segment = QueueSegment.open(files, directory, entry.first, entry.copy, owner);
             adopt(segment);
-            segment.setLive(entry.live);
             long size = segment.file.size();
             if (size < entry.length) {
                 throw new CorruptionException(
@@ -105,6 +128,7 @@ public final class QueueStore {
                 }
                 resumeAppending(segment, tail);
             }
+            segment.restoreLive(entry.live);
             advancePast(segment);
         }
         dirty = false;
@@ -308,6 +332,23 @@ public final class QueueStore {
         perform(startFsync());
     }
 
+    /** Syncs the directory if segments have been created in it. */
+    public void forceNames() throws IOException {
+        if (hasUnsyncedNames) {
+            StorageFailures.forceDirectory(disk, directory);
+            hasUnsyncedNames = false;
+        }
+    }
+
+    /** Switches readers to a compacted copy. If it replaces the active segment, the next element starts a new one. */
+    public void replace(SegmentCompactor.Compaction copied) {
+        compactor.replace(copied);
+        if (current() == copied.copy()) {
+            writer = null;
+            nextBase = Math.max(nextBase, copied.copy().end());
+        }
+    }
+
     /** A pending fsync. Unlike the store's methods, {@link #perform} may run concurrently with appends. */
     public record Fsync(List<QueueSegment> segments, long position) {
         public void perform() {
@@ -414,10 +455,11 @@ public final class QueueStore {
     public long release(long first, long last) {
         long released = 0;
         for (QueueSegment segment : segments.between(first, last)) {
-            long elements = Math.min(last, segment.last) - Math.max(first, segment.first()) + 1;
-            if (elements > 0) {
-                released += elements;
-                if (segment.release(elements) < 0) {
+            long from = Math.max(first, segment.first());
+            long to = Math.min(last, segment.last);
+            if (from <= to) {
+                released += to - from + 1;
+                if (segment.release(from, to) < 0) {
                     throw new CorruptionException(
                             segment.path, 0, "more elements were released than the segment holds");
                 }
@@ -570,11 +612,12 @@ public final class QueueStore {
     public RecordWriter roll(long sequence) throws IOException {
         finishSegment();
         createDirectory();
-        QueueSegment next = QueueSegment.create(
-                files,
-                directory,
-                new SegmentHeader(
-                        owner, seed, sequence, nextBase, unsynced.isEmpty() ? 0 : SegmentHeader.AFTER_UNSYNCED));
+        SegmentHeader header = new SegmentHeader(
+                owner, seed, sequence, nextBase, unsynced.isEmpty() ? 0 : SegmentHeader.AFTER_UNSYNCED);
+        QueueSegment next = syncsNamesLater
+                ? QueueSegment.createUnsynced(files, directory, header)
+                : QueueSegment.create(files, directory, header);
+        hasUnsyncedNames = syncsNamesLater;
         adopt(next);
         files.keepOpen(next.file);
         if (unsynced.isEmpty()) {
@@ -589,8 +632,10 @@ public final class QueueStore {
     private void createDirectory() throws IOException {
         if (!directoryExists) {
             disk.createDirectory(directory);
-            int slash = directory.lastIndexOf('/');
-            StorageFailures.forceDirectory(disk, slash < 0 ? "" : directory.substring(0, slash));
+            if (!syncsNamesLater) {
+                int slash = directory.lastIndexOf('/');
+                StorageFailures.forceDirectory(disk, slash < 0 ? "" : directory.substring(0, slash));
+            }
             directoryExists = true;
         }
     }

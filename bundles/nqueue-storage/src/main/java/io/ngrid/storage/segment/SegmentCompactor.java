@@ -4,13 +4,11 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Compacts the segments of a queue that have few live elements, so that one old element does not retain a whole file.
+ * Compacts the segments of a queue that have few live bytes, so that one old element does not retain a whole file.
  */
 public final class SegmentCompactor {
     private static final int MAX_MERGED_SEGMENTS = 8;
@@ -31,20 +29,9 @@ public final class SegmentCompactor {
         this.segments = segments;
     }
 
-    /** Returns one of the given segments that has not been replaced. */
-    public @Nullable QueueSegment firstOf(Set<QueueSegment> wanted) {
-        return segments.all().stream().filter(wanted::contains).findFirst().orElse(null);
-    }
-
-    /** Returns the first sparse segment that has live elements and is not simply being consumed in order. */
-    @Nullable
-    public QueueSegment first(LongPredicate isLive) {
-        for (QueueSegment segment : segments.all()) {
-            if (segment.isSparse() && segment.live() > 0 && !isLive.test(segment.last)) {
-                return segment;
-            }
-        }
-        return null;
+    /** Decides whether a neighbour is sparse, and may read it to find out. */
+    public interface SparseTest {
+        boolean test(QueueSegment segment) throws IOException;
     }
 
     /**
@@ -56,9 +43,9 @@ public final class SegmentCompactor {
      * @return the copy
      */
     public QueueSegment compactInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
-        List<QueueSegment> run = runAround(sparse);
+        List<QueueSegment> run = runAround(sparse, Long.MAX_VALUE, QueueSegment::isSparse);
         QueueSegment first = run.get(0);
-        QueueSegment copy = SegmentCopy.write(files, directory, run, first.copy, isLive);
+        QueueSegment copy = SegmentCopy.write(files, directory, run, run, first.copy, isLive);
         segments.replace(run, copy);
         try {
             QueueRecovery.close(run);
@@ -77,7 +64,7 @@ public final class SegmentCompactor {
         segments.all().stream().filter(segment -> segment.path.equals(path)).forEach(segment -> segment.corrupt = true);
     }
 
-    /** A run of segments and their compacted copy. Both exist on disk until {@link #replace} and {@link #drop}. */
+    /** A run of segments and their compacted copy. Both exist on disk until {@link QueueStore#replace} and {@link #drop}. */
     public record Compaction(List<QueueSegment> run, QueueSegment copy) {
         /** Returns whether the copy contains exactly the live elements of the run. */
         public boolean isComplete() {
@@ -85,20 +72,27 @@ public final class SegmentCompactor {
         }
     }
 
-    /** Durably compacts a sparse segment and its eligible neighbours into a new file, keeping the originals. */
-    public Compaction compactToNewFile(QueueSegment sparse, LongPredicate isLive) throws IOException {
-        List<QueueSegment> run = List.copyOf(runAround(sparse));
-        return new Compaction(run, SegmentCopy.write(files, directory, run, run.get(0).copy + 1, isLive));
+    /**
+     * Durably compacts a sparse segment and its eligible neighbours into a new file, keeping the originals.
+     *
+     * @param bound the last sequence that {@code isLive} knows; later segments are not merged
+     */
+    public Compaction compactToNewFile(QueueSegment sparse, long bound, SparseTest isSparse, LongPredicate isLive)
+            throws IOException {
+        List<QueueSegment> run = List.copyOf(runAround(sparse, bound, isSparse));
+        List<QueueSegment> sources =
+                run.stream().filter(segment -> segment.live() > 0).toList();
+        return new Compaction(run, SegmentCopy.write(files, directory, run, sources, run.get(0).copy + 1, isLive));
     }
 
     /** Switches readers to the copy. The original files are not deleted yet. */
-    public void replace(Compaction copied) {
+    void replace(Compaction copied) {
         copied.copy.setLive(copied.copy.count);
         segments.replace(copied.run, copied.copy);
         replaced.addAll(copied.run);
     }
 
-    /** Returns the segments that were {@linkplain #replace replaced} but not yet deleted. */
+    /** Returns the segments that were {@linkplain QueueStore#replace replaced} but not yet deleted. */
     public List<QueueSegment> replaced() {
         return List.copyOf(replaced);
     }
@@ -117,20 +111,23 @@ public final class SegmentCompactor {
     }
 
     /** Returns a sparse segment with its sparse or small neighbours, so that small segments do not accumulate. */
-    private List<QueueSegment> runAround(QueueSegment sparse) {
+    private List<QueueSegment> runAround(QueueSegment sparse, long bound, SparseTest isSparse) throws IOException {
         List<QueueSegment> all = segments.all();
         int from = all.indexOf(sparse);
         int to = from + 1;
-        while (from > 0 && to - from < MAX_MERGED_SEGMENTS && isMergeable(all.get(from - 1))) {
+        while (from > 0 && to - from < MAX_MERGED_SEGMENTS && isMergeable(all.get(from - 1), isSparse)) {
             from--;
         }
-        while (to < all.size() && to - from < MAX_MERGED_SEGMENTS && isMergeable(all.get(to))) {
+        while (to < all.size()
+                && all.get(to).first() <= bound
+                && to - from < MAX_MERGED_SEGMENTS
+                && isMergeable(all.get(to), isSparse)) {
             to++;
         }
         return all.subList(from, to);
     }
 
-    private boolean isMergeable(QueueSegment segment) {
-        return segment.sealed && !segment.corrupt && (segment.isSparse() || segment.length <= segmentBytes / 8);
+    private boolean isMergeable(QueueSegment segment, SparseTest isSparse) throws IOException {
+        return segment.sealed && !segment.corrupt && (segment.length <= segmentBytes / 8 || isSparse.test(segment));
     }
 }

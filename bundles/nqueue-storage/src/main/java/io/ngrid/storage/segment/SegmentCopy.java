@@ -22,10 +22,16 @@ public final class SegmentCopy {
     /**
      * Durably writes the compacted segment. If this throws, no copy exists.
      *
+     * @param sources the segments of the run that may have live elements
      * @param number the copy number in the file name; 0 reuses the name of the first segment
      */
     static QueueSegment write(
-            SegmentFiles files, String directory, List<QueueSegment> run, int number, LongPredicate isLive)
+            SegmentFiles files,
+            String directory,
+            List<QueueSegment> run,
+            List<QueueSegment> sources,
+            int number,
+            LongPredicate isLive)
             throws IOException {
         Disk disk = files.disk();
         QueueSegment first = run.get(0);
@@ -45,7 +51,7 @@ public final class SegmentCopy {
             file.write(new ByteBuffer[] {header.encode()}, 0);
             RecordWriter out = new RecordWriter(
                     ByteBuffer.allocate(BUFFER_BYTES), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
-            for (QueueSegment segment : run) {
+            for (QueueSegment segment : sources) {
                 segment.forEach(PAGE_BYTES, (sequence, time, body) -> {
                     if (isLive.test(sequence)) {
                         copy.addElement(sequence, out.offset(), body.length);

@@ -92,6 +92,23 @@ class ManyQueuesTest {
     }
 
     @Test
+    void aNewQueueTakesTwoFsyncsAndAnExistingOneTakesOne() throws IOException {
+        put(QUEUES, 1, 1);
+        assertThat(fsyncsOfCheckpoint()).isEqualTo(2 * QUEUES + 1);
+        put(QUEUES, 2, 2);
+        assertThat(fsyncsOfCheckpoint()).isEqualTo(QUEUES);
+        put(1, 3, 3);
+        assertThat(fsyncsOfCheckpoint()).as("idle queues take none").isEqualTo(1);
+    }
+
+    private long fsyncsOfCheckpoint() throws IOException {
+        MemoryDisk.Counters before = disk.counters();
+        checkpoint();
+        MemoryDisk.Counters after = disk.counters();
+        return after.forces() - before.forces() + after.directoryForces() - before.directoryForces();
+    }
+
+    @Test
     void reportsTheDiskSpaceOfEachQueueFromTheLargest() throws IOException {
         put(3, 1, 1);
         store.put(2, 2, new byte[5_000]);

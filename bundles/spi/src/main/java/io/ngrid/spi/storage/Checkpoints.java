@@ -56,6 +56,24 @@ public interface Checkpoints {
     Snapshot pin();
 
     /**
+     * Whether a snapshot that kept obsolete files has been closed since the last call. Thread-safe; no I/O.
+     *
+     * @return true if {@link #deleteObsoleteFiles} should be called
+     * @since 1.5
+     */
+    default boolean pollUnpinnedFiles() {
+        return false;
+    }
+
+    /**
+     * Deletes the files that {@link #publish} had to keep for a snapshot, without waiting for the next checkpoint.
+     *
+     * @throws StorageException if an fsync failed [D1]
+     * @since 1.5
+     */
+    default void deleteObsoleteFiles() {}
+
+    /**
      * Starts or resumes receiving a peer's checkpoint [C1], even across a restart. Complete, verified and durable files
      * of the same checkpoint are kept; leftovers of any other are deleted.
      *
@@ -81,7 +99,10 @@ public interface Checkpoints {
         void write(DataOutput out) throws IOException;
     }
 
-    /** Identifies the bodies that a state refers to. Consulted only for files with little live data. */
+    /**
+     * Identifies the bodies that a state refers to. Consulted only for files that may have little live data, and
+     * concurrently for different queues.
+     */
     @FunctionalInterface
     interface LiveBodies {
         /**

@@ -144,6 +144,18 @@ public interface Disk extends AutoCloseable {
     }
 
     /**
+     * Runs a worker on several threads, so that the fsyncs of different files overlap, and returns when all have ended.
+     * The default runs it once, on the calling thread, which keeps a simulation deterministic.
+     *
+     * @param threads the maximum number of threads, including the calling one; at least 1
+     * @param worker takes tasks from a shared list until none is left; must not throw
+     * @since 1.5
+     */
+    default void runOnThreads(int threads, Runnable worker) {
+        worker.run();
+    }
+
+    /**
      * Locks the tree for this process until {@link #close}.
      *
      * @param path name of the lock file

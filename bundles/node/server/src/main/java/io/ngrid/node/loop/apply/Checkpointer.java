@@ -113,6 +113,9 @@ public final class Checkpointer {
         if (!running && dirty && !paused && backoff.isDue(nowNanos) && due) {
             start();
         }
+        if (!paused && store.checkpoints().pollUnpinnedFiles()) {
+            lanes.checkpoint().execute(store.checkpoints()::deleteObsoleteFiles);
+        }
         long releasable = Math.min(index, releaseIndex);
         // When the disk fills up, compaction also deletes the entries that the log retains as a margin.
         boolean compactForSpace = spaceNeeded && !compactedForSpace;

@@ -263,6 +263,9 @@ public final class ReplicatedGroup {
             }
             time.tick(state.now);
         }
+        if (!closed && !state.degraded) {
+            applier.schedule(); // a checkpoint may evict bodies long before it ends [C2]
+        }
         checkpointer.tick(
                 state(), releaseIndex(), full.isPresent() || room.exceedsShare(room.largestBytes(), 0), state.now);
         long next = Math.min(election.core.nextTickNanos(), replication.nextTickNanos());
