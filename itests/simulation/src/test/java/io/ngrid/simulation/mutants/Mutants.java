@@ -69,6 +69,7 @@ public final class Mutants {
             Map.entry("77", 116L),
             Map.entry("78", 116L),
             Map.entry("79", 116L),
+            Map.entry("100", 7L),
             Map.entry("110", 25_002L),
             Map.entry("111", 25_002L),
             Map.entry("112", 25_002L),
