@@ -3,6 +3,7 @@ package io.ngrid.node.loop.apply;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RetryTimer;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.ReferencedBodies;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Shortage;
@@ -167,7 +168,10 @@ public final class Checkpointer {
     private void write(Applier.Frozen frozen) {
         try {
             lastBytes = store.checkpoints()
-                    .write(frozen.bodies(), out -> StateCodec.write(frozen.state(), out), frozen.state()::liveBodies);
+                    .write(
+                            frozen.bodies(),
+                            out -> StateCodec.write(frozen.state(), out),
+                            new ReferencedBodies(frozen.state())::of);
             written = frozen;
         } catch (UnfinishedException e) {
             recordShortage(e);

@@ -1,0 +1,55 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.SessionState;
+import io.ngrid.node.state.session.StoredResults;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+
+/**
+ * The bodies that a state references: those of queued elements, of their reasons [Q32] and of stored results [S3]. It
+ * is indexed by queue, because a checkpoint may ask about every one. Immutable.
+ */
+public final class ReferencedBodies {
+    /** A queue shares its creation index with its dead-letter queue. */
+    private final Map<Long, List<QueueState>> queues = new HashMap<>();
+
+    private final Map<Long, List<Result.Polled>> polls = new HashMap<>();
+
+    public ReferencedBodies(GridState state) {
+        for (QueueState queue : state.queues().values()) {
+            queues.computeIfAbsent(queue.created(), created -> new ArrayList<>(2))
+                    .add(queue);
+        }
+        for (SessionState session : state.sessions().values()) {
+            for (StoredResults.Run run : session.results().runs()) {
+                if (run.result() instanceof Result.Polled taken) {
+                    polls.computeIfAbsent(taken.queue(), created -> new ArrayList<>())
+                            .add(taken);
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns a test for the sequences of one queue's bodies.
+     *
+     * @param queue the queue's creation index, or the key of its reasons
+     */
+    public LongPredicate of(long queue) {
+        long created = QueueState.createdOf(queue);
+        List<QueueState> existing = queues.getOrDefault(created, List.of());
+        if (queue != created) {
+            return number -> existing.stream().anyMatch(each -> each.hasReason(number));
+        }
+        Set<Long> polled = new HashSet<>();
+        polls.getOrDefault(queue, List.of()).forEach(taken -> polled.addAll(taken.sequences()));
+        return sequence -> existing.stream().anyMatch(each -> each.contains(sequence)) || polled.contains(sequence);
+    }
+}
