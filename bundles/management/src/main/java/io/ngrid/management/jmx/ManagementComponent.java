@@ -49,7 +49,7 @@ public final class ManagementComponent {
 
     /** Unregisters the MXBeans. */
     @Deactivate
-    public void deactivate() throws InterruptedException {
+    public void deactivate() {
         beans.close();
     }
 }

@@ -8,6 +8,7 @@ import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,18 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues and maps. */
 final class NodeBeans implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeBeans.class);
-    private static final long PERIOD_MILLIS = 1000;
-    private static final long STOP_MILLIS = 5000;
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     @FunctionalInterface
     interface Registry {
@@ -42,8 +37,7 @@ final class NodeBeans implements AutoCloseable {
     private final Group peers;
     private final Group queues;
     private final Group maps;
-    private final ScheduledThreadPoolExecutor thread;
-    private volatile @Nullable Thread worker;
+    private final TaskTimer timer;
     private boolean closed;
 
     /**
@@ -77,24 +71,11 @@ final class NodeBeans implements AutoCloseable {
                 "io.ngrid:type=Map" + node + ",name=",
                 MapMXBean.class,
                 name -> new MapBean(management, readings, name));
-        thread = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread created = new Thread(task, "ngrid-" + monitoring.status().node() + "-management");
-            created.setDaemon(true);
-            worker = created;
-            return created;
-        });
+        timer = new TaskTimer("ngrid-" + monitoring.status().node() + "-management");
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::refreshSafely, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    private void refreshSafely() {
-        try {
-            refresh();
-        } catch (RuntimeException e) { // an exception would cancel the periodic task
-            LOG.warn("failed to refresh the MBeans", e);
-        }
+        timer.repeat(PERIOD_NANOS, this::refresh);
     }
 
     synchronized void refresh() {
@@ -140,19 +121,12 @@ final class NodeBeans implements AutoCloseable {
     }
 
     @Override
-    public void close() throws InterruptedException {
-        thread.shutdownNow();
-        try {
-            Thread running = worker;
-            if (running != null) {
-                running.join(STOP_MILLIS); // the executor reports termination just before its thread ends
-            }
-        } finally { // even when interrupted, or the beans would stay registered
-            synchronized (this) {
-                closed = true;
-                List.of(maps, queues, peers, clusterBean, nodeBean).forEach(group -> group.update(List.of()));
-            }
-            listeners.close();
+    public void close() {
+        timer.close();
+        synchronized (this) {
+            closed = true;
+            List.of(maps, queues, peers, clusterBean, nodeBean).forEach(group -> group.update(List.of()));
         }
+        listeners.close();
     }
 }

@@ -295,7 +295,8 @@ class NodeBeansTest {
                 });
         releaser.start();
         closer.interrupt();
-        assertThatThrownBy(beans::close).isInstanceOf(InterruptedException.class);
+        beans.close();
+        assertThat(Thread.interrupted()).as("the interrupt status is preserved").isTrue();
         closed.set(true);
         releaser.join();
         assertThat(names()).isEmpty();
