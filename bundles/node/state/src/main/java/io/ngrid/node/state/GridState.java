@@ -24,7 +24,6 @@ import io.ngrid.node.state.queue.Totals;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
-import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
@@ -34,13 +33,10 @@ import io.ngrid.spi.Member;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.Map;
 import io.vavr.collection.TreeMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -327,29 +323,6 @@ public record GridState(
         SortedMap<UUID, Member> owners = new java.util.TreeMap<>();
         sessions.forEach((id, session) -> owners.put(id, session.owner()));
         return owners;
-    }
-
-    /**
-     * Returns a test for the bodies that the state references: those of queued elements and of stored results [S3].
-     *
-     * @param queue the queue's creation index, or the key of its reasons [Q32]
-     */
-    public LongPredicate liveBodies(long queue) {
-        long created = QueueState.createdOf(queue);
-        List<QueueState> existing =
-                queues.values().filter(q -> q.created() == created).toJavaList(); // a queue and its dead-letter queue
-        if (queue != created) {
-            return number -> existing.stream().anyMatch(each -> each.hasReason(number));
-        }
-        Set<Long> polled = new HashSet<>();
-        for (SessionState session : sessions.values()) {
-            for (StoredResults.Run run : session.results().runs()) {
-                if (run.result() instanceof Result.Polled taken && taken.queue() == queue) {
-                    polled.addAll(taken.sequences());
-                }
-            }
-        }
-        return sequence -> existing.stream().anyMatch(each -> each.contains(sequence)) || polled.contains(sequence);
     }
 
     /**

@@ -74,8 +74,9 @@ final class LiveBodies implements Bodies {
 
     /** Whether the state considers exactly these bodies live. */
     boolean matches(GridState state) {
+        ReferencedBodies references = new ReferencedBodies(state);
         return live.entrySet().stream().allMatch(queue -> {
-            LongPredicate isLive = state.liveBodies(queue.getKey());
+            LongPredicate isLive = references.of(queue.getKey());
             return LongStream.rangeClosed(1, last.getOrDefault(queue.getKey(), 0L) + 2)
                     .allMatch(sequence ->
                             isLive.test(sequence) == queue.getValue().containsKey(sequence));
