@@ -19,6 +19,7 @@ import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -296,8 +298,12 @@ public final class Backups {
 
     private void dryRun(boolean append, ProgressReporter progress, Consumer<ContentSink> source) {
         GridState state = currentState();
-        RestoreTarget copy =
-                RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax(), QueueBudget.UNLIMITED));
+        QueueResources queues =
+                Objects.requireNonNull(engine.status()).applied().queueResources();
+        QueueBudget budget = new QueueBudget(queues.budgetBytes(), queues.budgetNode());
+        RestoreTarget copy = RestoreTarget.dryRun(
+                state,
+                new MemoryLimits(config.mapsMemoryMax(), queues.budgetBytes() > 0 ? budget : QueueBudget.UNLIMITED));
         source.accept(new ClusterLoader(
                 state, copy, append, new ProgressReporter(line -> progress.report("checking " + line))));
     }
