@@ -25,8 +25,6 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
@@ -102,12 +100,12 @@ class NodeHandle implements NGridNode {
 
     @Override
     public List<QueueSettings> queues() {
-        return applied().queues().values().map(QueueState::settings).toJavaList();
+        return parts.engine.queues();
     }
 
     @Override
     public List<MapSettings> maps() {
-        return applied().maps().values().map(MapState::settings).toJavaList();
+        return parts.engine.maps();
     }
 
     @Override

@@ -10,11 +10,14 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.QueueResources;
+import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +69,46 @@ class QueuesMemoryTest {
             });
             assertThatThrownBy(() -> offer(greedy, 2_000)).isInstanceOf(StorageFullException.class);
         }
+    }
+
+    @Test
+    void restoreThatExceedsTheBudgetChangesNothing(@TempDir Path elsewhere) {
+        Path backup = elsewhere.resolve("backup");
+        try (NGridNode node = start("")) {
+            offer(node.queue("greedy", Codecs.string()), 3_000);
+            ((NodeView) node).backup(backup, line -> {});
+            node.deleteQueue("greedy", true);
+            node.createQueue(QueueSettings.of("greedy", "string"));
+        }
+        try (NGridNode node = start("64K")) {
+            DistributedQueue<String> greedy = node.queue("greedy", Codecs.string());
+            assertThat(greedy.size()).isZero();
+
+            assertThatThrownBy(() -> ((NodeView) node).restore(backup, Selection.ALL, true, line -> {}))
+                    .hasMessageContaining("queue greedy has no memory left");
+
+            assertThat(greedy.size()).isZero();
+        }
+    }
+
+    /** Its successor loads the same state, while the application may still refer to this node and its queues. */
+    @Test
+    void closedNodeRetainsNoLargeState() {
+        NGridNode node = start("128K");
+        DistributedQueue<String> greedy = node.queue("greedy", Codecs.string());
+        WeakReference<Object> state;
+        try (node) {
+            offer(greedy, 1_500);
+            assertThat(greedy.size()).isEqualTo(1_500);
+            state = new WeakReference<>(((RunningNode) node).applied().queue("greedy"));
+        }
+
+        await().until(() -> {
+            System.gc();
+            return state.refersTo(null);
+        });
+
+        assertThat(node.queues()).extracting(QueueSettings::name).contains(greedy.name());
     }
 
     @Test

@@ -269,6 +269,7 @@ final class GroupSupervisor implements GroupHost {
     private void suspend(UnfinishedException cause, Runnable step) {
         suspension.begin(String.valueOf(cause.getMessage()), step, node.now());
         formation.stop();
+        boolean large = hasLargeState();
         ReplicatedGroup interrupted = node.group();
         node.setGroup(null);
         if (interrupted != null) {
@@ -278,6 +279,9 @@ final class GroupSupervisor implements GroupHost {
                 handleFailure(e);
             }
             node.reconnect();
+        }
+        if (large) {
+            dropState();
         }
     }
 
@@ -411,6 +415,7 @@ final class GroupSupervisor implements GroupHost {
                 config.nodeId(),
                 snapshot.index(),
                 group.state().appliedIndex());
+        boolean large = hasLargeState();
         node.setGroup(null);
         try {
             group.install(snapshot);
@@ -418,7 +423,25 @@ final class GroupSupervisor implements GroupHost {
             LOG.warn("state=snapshot_failed node={} reason=\"{}\"", config.nodeId(), e.getMessage());
         }
         node.reconnect();
-        recover(node.now());
+        if (large) { // the callers of this method refer to the old state, so a later task must load the new one
+            suspension.begin("it frees the memory of its state before it loads a snapshot", this::reopen, node.now());
+            dropState();
+            publishStatus(node.now());
+        } else {
+            recover(node.now());
+        }
+    }
+
+    /** Whether the heap may not hold a second copy of the group's state [Q33]. */
+    boolean hasLargeState() {
+        ReplicatedGroup group = node.group();
+        return group != null && group.memory().isLarge(group.state());
+    }
+
+    /** Drops the references to the state of a closed group. The last status has one too, until the next is published. */
+    void dropState() {
+        memory.closed();
+        node.published.release();
     }
 
     @Override

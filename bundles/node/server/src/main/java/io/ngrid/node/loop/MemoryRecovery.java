@@ -44,6 +44,12 @@ final class MemoryRecovery {
         return lanes;
     }
 
+    /** Forgets a group that was closed in the ordinary way. Its lanes refer to its state. */
+    void closed() {
+        store = null;
+        lanes = null;
+    }
+
     /** Halts the group immediately, and then waits for the heap. Allocates nothing that it needs. */
     void halt(Throwable cause) {
         if (lanes != null) {

@@ -1,8 +1,10 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.EventLoopClient;
@@ -19,6 +21,8 @@ import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -143,7 +147,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             }
         } finally {
             try {
+                boolean large = supervisor.hasLargeState();
                 release();
+                if (large) { // a restart in the same process loads another copy
+                    supervisor.dropState();
+                }
                 publishStatus();
             } finally {
                 released.complete(null);
@@ -316,6 +324,16 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** The most recently published status, or null before the first. */
     public @Nullable NodeStatus status() {
         return node.published.status();
+    }
+
+    /** The settings of the queues that this node knows, sorted by name. */
+    public List<QueueSettings> queues() {
+        return new ArrayList<>(node.published.queues());
+    }
+
+    /** The settings of the maps that this node knows, sorted by name. */
+    public List<MapSettings> maps() {
+        return new ArrayList<>(node.published.maps());
     }
 
     public NodeOperations operations() {

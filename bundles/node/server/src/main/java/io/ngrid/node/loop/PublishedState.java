@@ -1,11 +1,16 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -32,6 +37,11 @@ final class PublishedState {
     private volatile int level = GridClient.UNKNOWN;
     private volatile @Nullable NodeStatus status;
     private long catalogVersion;
+
+    // The queues and maps of a released state. Without them, their OSGi services would be unregistered until it is
+    // loaded again.
+    private volatile List<QueueSettings> releasedQueues = List.of();
+    private volatile List<MapSettings> releasedMaps = List.of();
 
     /** The index of the last published state, even if that was released. */
     private long index;
@@ -74,13 +84,17 @@ final class PublishedState {
 
     /** Drops the state, because the heap may not hold a second copy. Local reads fail until the replay has reached it. */
     void release() {
-        distrust(Distrust.RELEASED, "this node is loading its state again after it ran out of memory");
+        releasedQueues = queues();
+        releasedMaps = maps();
+        distrust(Distrust.RELEASED, "this node has dropped its state, because the heap may not hold a second copy");
         watch.release();
         state = null;
     }
 
     /** Discards the state, and any doubt about it, after the node has dropped its cluster. */
     void reset() {
+        releasedQueues = List.of();
+        releasedMaps = List.of();
         state = null;
         index = 0;
         level = GridClient.UNKNOWN;
@@ -116,6 +130,20 @@ final class PublishedState {
     @Nullable
     GridState state() {
         return state;
+    }
+
+    List<QueueSettings> queues() {
+        GridState current = state;
+        return current == null
+                ? releasedQueues
+                : current.queues().values().map(QueueState::settings).toJavaList();
+    }
+
+    List<MapSettings> maps() {
+        GridState current = state;
+        return current == null
+                ? releasedMaps
+                : current.maps().values().map(MapState::settings).toJavaList();
     }
 
     int level() {

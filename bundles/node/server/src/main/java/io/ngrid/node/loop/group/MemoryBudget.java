@@ -56,6 +56,11 @@ public final class MemoryBudget {
         return limit;
     }
 
+    /** Whether the heap may not hold two copies of a state. The default limit leaves room for a third of it again. */
+    public boolean isLarge(GridState state) {
+        return state.queuesMemory().bytes() > limit / 3;
+    }
+
     public QueueBudget budget() {
         return budget;
     }
