@@ -232,11 +232,7 @@ final class ManagementChannels implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            jmx.deactivate();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        jmx.deactivate();
         service.close();
     }
 }
