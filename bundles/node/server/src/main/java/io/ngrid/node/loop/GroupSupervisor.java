@@ -424,7 +424,7 @@ final class GroupSupervisor implements GroupHost {
         }
         node.reconnect();
         if (large) { // the callers of this method refer to the old state, so a later task must load the new one
-            suspension.begin("it frees the memory of its state before it loads a snapshot", this::reopen, node.now());
+            suspension.beginWithoutPause("loading a snapshot", this::reopen, node.now());
             dropState();
             publishStatus(node.now());
         } else {

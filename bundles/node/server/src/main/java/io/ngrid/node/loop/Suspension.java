@@ -45,6 +45,13 @@ final class Suspension {
         dueNanos = now + pauseNanos;
     }
 
+    /** Schedules a step that needs no pause, only a task of its own. */
+    void beginWithoutPause(String activity, Runnable step, long now) {
+        reason = activity;
+        retry = step;
+        dueNanos = now;
+    }
+
     /**
      * Queues the step if it is due, and returns the time of the next tick. The step runs after all failures that the
      * closed group's lanes have reported, so a failed fsync among them cancels it [D1].
