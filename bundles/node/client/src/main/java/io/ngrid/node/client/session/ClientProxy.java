@@ -347,6 +347,13 @@ public final class ClientProxy {
         if (write == null) {
             return;
         }
+        Rejection refusal = write.refusalConfirmedBy(result);
+        if (refusal != null) {
+            writes.resendTimer.resetBackoff();
+            write.rejectedAttempts = write.attempts;
+            completer.fail(write, refusal.toException(), now);
+            return;
+        }
         List<byte[]> bodies = write.parts.finish(lastBodies);
         if (result.elements().size() != bodies.size()) {
             writes.resendLater(write, now); // parts were lost with a connection; the state has the result [S3]
@@ -399,6 +406,9 @@ public final class ClientProxy {
             completer.withdraw(write, now);
         } else if (rejection.isFinal() && write.knownNotExecuted()) {
             completer.fail(write, rejection.toException(), now);
+        } else if (rejection.isFinal() && write.refusal == null && !write.orphaned) {
+            write.refusal = rejection;
+            writes.resendSoon(write, now);
         } else {
             writes.resendLater(write, now);
         }

@@ -4,6 +4,7 @@ import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,10 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     @Nullable
     Rejection rejection;
 
+    /** A final rejection that followed an attempt with an unknown outcome. Later attempts only ask for that outcome [Q16]. */
+    @Nullable
+    Rejection refusal;
+
     boolean needsResend;
     /** Whether the caller has withdrawn it. It then completes as soon as it is known to have no effect. */
     boolean withdrawn;
@@ -64,6 +69,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         attempts = 0;
         rejectedAttempts = 0;
         rejection = null;
+        refusal = null;
         needsResend = false;
         wake = wakeNumber;
         wakeConnection = connection;
@@ -72,10 +78,24 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     /**
      * The action to send. An orphaned poll asks for zero elements: the state machine returns the stored result if the
-     * poll was executed, and otherwise rejects it, so that nothing more is removed for a caller that has gone.
+     * poll was executed, and otherwise rejects it, so that nothing more is removed for a caller that has gone. A
+     * refused write is replaced in the same way, by an invalid action that no limit applies to.
      */
     Action request() {
+        if (refusal != null) { // only a receive gets the stored result without its expired leases [Q9]
+            return action instanceof DeliveryAction.Receive receive
+                    ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())
+                    : new QueueAction.Poll("", 0);
+        }
         return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
+    }
+
+    /** Returns the refusal if a result shows that no attempt of a refused write took effect, otherwise null. */
+    @Nullable
+    Rejection refusalConfirmedBy(Result result) {
+        boolean invalid = result instanceof Result.Failed failed
+                && (failed.reason() == Result.Reason.UNKNOWN_NAME || failed.reason() == Result.Reason.BAD_COMMAND);
+        return invalid ? refusal : null;
     }
 
     /** See {@link WriteResult#unsentNanos}. */

@@ -122,6 +122,11 @@ final class WritePipeline {
         resendTimer.scheduleAfterBackoff(now);
     }
 
+    void resendSoon(PendingWrite write, long now) {
+        markForResend(write);
+        resendTimer.scheduleSoon(now);
+    }
+
     void fillGap(long from, long now) {
         window.from(from).forEach(this::markForResend);
         resendTimer.scheduleSoon(now);

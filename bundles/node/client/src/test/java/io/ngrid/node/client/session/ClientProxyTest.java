@@ -355,6 +355,34 @@ class ClientProxyTest {
         assertThat(unknown).isNotDone();
     }
 
+    /** [Q16] Repeating it would hold up the node's other writes, including lock renewals, until its timeout. */
+    @Test
+    void rejectedWriteThatMayHaveBeenExecutedAsksForItsOutcome() {
+        script.connected();
+        CompletableFuture<?> lost = script.offer("a");
+        CompletableFuture<?> executed = script.offer("b");
+        CompletableFuture<?> receive = script.receive();
+        script.noLeader("n2 is gone");
+        script.connected();
+
+        for (int sequence = 1; sequence <= 3; sequence++) {
+            script.reject(sequence, RejectReason.STORAGE_FULL);
+        }
+        script.advanceMillis(25);
+
+        assertThat(script.sent())
+                .containsExactly(
+                        "write 1 floor 1 resent invalid poll",
+                        "write 2 floor 1 resent invalid poll",
+                        "write 3 floor 1 resent invalid receive");
+        script.executed(1, new Result.Failed(Result.Reason.UNKNOWN_NAME, "no such queue"));
+        script.executed(2);
+        script.executed(3, new Result.Failed(Result.Reason.BAD_COMMAND, "a receive of 0 elements"));
+        assertThat(errorOf(lost)).isInstanceOf(StorageFullException.class);
+        assertThat(executed).isCompleted();
+        assertThat(errorOf(receive)).isInstanceOf(StorageFullException.class);
+    }
+
     @Test
     void H02_reportsMissingLeaderWithinTimeout() {
         script.noLeader("only n1 of n1, n2, n3 is up");

@@ -264,6 +264,12 @@ final class ProxyScript implements ClientProxy.Out {
             return (nack.counted() ? "nack " : "release ") + nack.delivery().sequence() + " receipt "
                     + nack.delivery().receipt();
         }
+        if (action instanceof DeliveryAction.Receive receive && receive.max() == 0) {
+            return "invalid receive";
+        }
+        if (action instanceof QueueAction.Poll poll && poll.queue().isEmpty()) {
+            return "invalid poll";
+        }
         return action instanceof QueueAction.Offer offer
                 ? "offer " + new String(offer.bodies().get(0), StandardCharsets.UTF_8)
                 : "poll";
