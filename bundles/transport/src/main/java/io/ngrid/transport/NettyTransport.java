@@ -372,8 +372,9 @@ final class NettyTransport implements Transport {
         @Override
         protected void initChannel(Channel channel) {
             Mesh owner = mesh;
-            if (owner == null) {
-                throw new IllegalStateException("a connection was opened before the mesh was created");
+            if (owner == null) { // accepted while the transport is aborted; the peer dials again
+                channel.close();
+                return;
             }
             FrameDecoder decoder = new FrameDecoder();
             TlsDetector detector = detector(owner.security());
