@@ -361,11 +361,16 @@ public final class Simulation {
         if (consumers != null) {
             await("[Q7]", "every lease and delay expires", 20 * SECOND, consumers::isIdle);
         }
-        await(
-                "[R7]",
-                "no node reports a completed call as pending",
-                plan.operationTimeoutNanos() + 3 * SECOND, // the leader is not notified of a withdrawn read
-                () -> live().stream().allMatch(Simulation::isIdle));
+        BooleanSupplier idle = () -> live().stream().allMatch(Simulation::isIdle);
+        cluster.monitor().snapshotPositions.clear();
+        do { // proposals wait while a voter that the quorum needs receives a snapshot
+            long nextBytes = snapshotBytes() + CATCH_UP_SNAPSHOT_BYTES;
+            await(
+                    "[R7]",
+                    "no node reports a completed call as pending",
+                    plan.operationTimeoutNanos() + 3 * SECOND, // the leader is not notified of a withdrawn read
+                    () -> idle.getAsBoolean() || snapshotBytes() >= nextBytes);
+        } while (!idle.getAsBoolean());
     }
 
     private static boolean isIdle(SimulatedNode node) {
@@ -386,7 +391,12 @@ public final class Simulation {
 
     /** Crashes the leader of the healthy cluster, and checks that another is elected if a quorum remains. */
     private void failOver() {
-        long voters = voters().filter(cluster::isVoter).count();
+        // Without fsync, a power cut can undo the promotion of a rebuilt node, whose former storage is then the voter
+        // again.
+        Configuration latest = cluster.monitor().members.latest();
+        long voters = voters().filter(
+                        node -> latest != null && latest.voters().stream().anyMatch(node::is))
+                .count();
         SimulatedNode leader =
                 live().stream().filter(SimulatedNode::isLeader).findFirst().orElse(null);
         if (leader == null || voters - 1 < cluster.quorums().election()) {
