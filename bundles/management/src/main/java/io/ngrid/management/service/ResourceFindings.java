@@ -28,7 +28,7 @@ final class ResourceFindings {
                             Subject.NODE,
                             node,
                             node + " has too little memory: " + resources.problem() + ".",
-                            "Give it the same heap and queues.memory.max as the other nodes, raise both on all nodes, or remove data."));
+                            "Raise its heap or queues.memory.max, or remove data. All nodes of a cluster should have the same limit."));
         }
         for (Resource resource : Resource.values()) {
             resources.largest().stream()
@@ -46,7 +46,7 @@ final class ResourceFindings {
                 usage,
                 "memory",
                 "the budget of " + Units.bytes(resources.budgetBytes()),
-                "Consume or purge its elements, purge or redrive its dead letters, or shorten its dedup.window. To raise the budget, raise"
+                "Depending on what it holds, consume or purge its elements, purge or redrive its dead letters, or shorten its dedup.window. To raise the budget, raise"
                         + " the heap or queues.memory.max, first on " + resources.budgetNode()
                         + ". When memory runs out, its offers are rejected, and then its receives.");
     }

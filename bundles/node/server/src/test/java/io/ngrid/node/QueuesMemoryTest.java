@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridNode;
@@ -20,6 +21,7 @@ import io.ngrid.testkit.Timeouts;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +90,44 @@ class QueuesMemoryTest {
                     .hasMessageContaining("queue greedy has no memory left");
 
             assertThat(greedy.size()).isZero();
+        }
+    }
+
+    private static void addDeadLetters(NGridNode node, int count) throws InterruptedException {
+        DistributedQueue<String> queue = node.queue(
+                QueueSettings.of("greedy", "string").with(DeliverySettings.UNSET.withMaxDeliveries(1)),
+                Codecs.string());
+        queue.offerAll(Collections.nCopies(count, "x"));
+        for (int left = count; left > 0; ) {
+            left -= queue.receive(1_000, Duration.ZERO, Duration.ofMillis(100)).size();
+        }
+        DistributedQueue<String> letters = node.queue("greedy.dlq", Codecs.string());
+        await().until(() -> letters.size() == count);
+    }
+
+    @Test
+    void redriveReturnsTheNumberThatFitted() throws InterruptedException {
+        try (NGridNode node = start("")) {
+            addDeadLetters(node, 3_000);
+        }
+        try (NGridNode node = start("64K")) {
+            DistributedQueue<String> greedy = node.queue("greedy", Codecs.string());
+
+            assertThat(greedy.redrive(3_000)).isEqualTo(1_000).isEqualTo(greedy.size());
+        }
+    }
+
+    @Test
+    void backupThatFitsASmallBudgetIsRestored(@TempDir Path elsewhere) throws InterruptedException {
+        try (NGridNode node = start("512K")) {
+            addDeadLetters(node, 2_000);
+            ((NodeView) node).backup(elsewhere.resolve("backup"), line -> {});
+            DistributedQueue<String> letters = node.queue("greedy.dlq", Codecs.string());
+            letters.clear();
+
+            ((NodeView) node).restore(elsewhere.resolve("backup"), Selection.ALL, false, line -> {});
+
+            assertThat(letters.size()).isEqualTo(2_000);
         }
     }
 

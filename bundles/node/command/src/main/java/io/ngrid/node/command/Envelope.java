@@ -68,6 +68,11 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
         }
     }
 
+    /** Whether a body may have an ordering key. Cheaper than parsing it. */
+    static boolean announcesOrderingKey(Slice body) {
+        return hasMagic(body) && body.length() > MAGIC.length && (body.data()[body.from() + MAGIC.length] & 1) != 0;
+    }
+
     /** The payload of a body; the same array if it is not wrapped. */
     public static byte[] payload(byte[] body) {
         int offset = of(body).payloadOffset;

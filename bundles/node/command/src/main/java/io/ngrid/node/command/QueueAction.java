@@ -207,7 +207,7 @@ public sealed interface QueueAction extends Action {
             }
             return Footprint.DISK
                     .adding(queue, Kind.ELEMENT, 1)
-                    .adding(queue, Kind.ORDERING_KEY, 1) // cheaper than parsing the envelope
+                    .adding(queue, Kind.ORDERING_KEY, Envelope.announcesOrderingKey(element) ? 1 : 0)
                     .adding(queue, Kind.DELAY, delayNanos > 0 ? 1 : 0)
                     .adding(queue, Kind.DEDUP_KEY, dedupKey == null ? 0 : 1);
         }

@@ -282,7 +282,7 @@ public final class Backups {
     private String load(boolean append, ProgressReporter progress, Consumer<ContentSink> source) {
         dryRun(append, progress, source);
         ClusterLoader load =
-                new ClusterLoader(currentState(), RestoreTarget.cluster(client, progress), append, progress);
+                new ClusterLoader(currentState(), RestoreTarget.cluster(client, progress), budget(), append, progress);
         try {
             source.accept(load);
         } catch (RuntimeException e) {
@@ -298,14 +298,18 @@ public final class Backups {
 
     private void dryRun(boolean append, ProgressReporter progress, Consumer<ContentSink> source) {
         GridState state = currentState();
+        QueueBudget budget = budget();
+        RestoreTarget copy = RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax(), budget));
+        source.accept(new ClusterLoader(
+                state, copy, budget, append, new ProgressReporter(line -> progress.report("checking " + line))));
+    }
+
+    private QueueBudget budget() {
         QueueResources queues =
                 Objects.requireNonNull(engine.status()).applied().queueResources();
-        QueueBudget budget = new QueueBudget(queues.budgetBytes(), queues.budgetNode());
-        RestoreTarget copy = RestoreTarget.dryRun(
-                state,
-                new MemoryLimits(config.mapsMemoryMax(), queues.budgetBytes() > 0 ? budget : QueueBudget.UNLIMITED));
-        source.accept(new ClusterLoader(
-                state, copy, append, new ProgressReporter(line -> progress.report("checking " + line))));
+        return queues.budgetBytes() > 0
+                ? new QueueBudget(queues.budgetBytes(), queues.budgetNode())
+                : QueueBudget.UNLIMITED;
     }
 
     /** The state of this node once it has applied every acknowledged write. Fails without a quorum. */

@@ -17,6 +17,7 @@ import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.QueueState;
@@ -42,6 +43,7 @@ final class ClusterLoader implements ContentSink {
     private final GridState before;
     private final RestoreTarget target;
     private final boolean append;
+    private final int queueItems;
     private final ProgressReporter progress;
 
     /** The state with the definitions of this load. On a follower, the applied state can lag behind them. */
@@ -72,7 +74,9 @@ final class ClusterLoader implements ContentSink {
      * @param before the state of the target
      * @param append whether its queues and maps may have content
      */
-    ClusterLoader(GridState before, RestoreTarget target, boolean append, ProgressReporter progress) {
+    ClusterLoader(
+            GridState before, RestoreTarget target, QueueBudget budget, boolean append, ProgressReporter progress) {
+        this.queueItems = budget.itemsPerAction();
         this.before = before;
         this.target = target;
         this.append = append;
@@ -171,7 +175,7 @@ final class ClusterLoader implements ContentSink {
     public void key(SavedKey key) {
         requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": deduplication keys");
         dedupKeys.add(key);
-        if (dedupKeys.size() == RestoreAction.MAX_ITEMS) {
+        if (dedupKeys.size() == queueItems) {
             flush();
         }
     }
@@ -268,7 +272,7 @@ final class ClusterLoader implements ContentSink {
             throw new IllegalArgumentException(
                     "an element or entry has " + size + " bytes, and the limit is " + Action.MAX_BYTES + " (8 MiB)");
         }
-        if (bytes + size > BATCH_BYTES || elements.size() + entries.size() == RestoreAction.MAX_ITEMS) {
+        if (bytes + size > BATCH_BYTES || elements.size() == queueItems || entries.size() == RestoreAction.MAX_ITEMS) {
             flush();
         }
         bytes += size;

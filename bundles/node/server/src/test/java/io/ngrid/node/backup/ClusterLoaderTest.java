@@ -358,7 +358,8 @@ class ClusterLoaderTest {
         RestoreTarget failing = action -> action instanceof MapAction.PutAll
                 ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
                 : cluster.execute(action);
-        ClusterLoader load = new ClusterLoader(cluster.state(), failing, false, new ProgressReporter(line -> {}));
+        ClusterLoader load = new ClusterLoader(
+                cluster.state(), failing, QueueBudget.UNLIMITED, false, new ProgressReporter(line -> {}));
         assertThatThrownBy(() -> JsonLinesReader.readInto(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
                 .hasMessageContaining("map m: full");
         assertThat(load.counts()).isEqualTo("queue q = 1, map m = 0");
@@ -384,6 +385,7 @@ class ClusterLoaderTest {
         ClusterLoader load = new ClusterLoader(
                 state,
                 RestoreTarget.dryRun(state, new MemoryLimits(1_000, QueueBudget.UNLIMITED)),
+                QueueBudget.UNLIMITED,
                 false,
                 new ProgressReporter(line -> {}));
         JsonLinesReader.readInto(file(lines), load);

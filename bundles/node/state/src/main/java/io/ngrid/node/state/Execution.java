@@ -272,6 +272,7 @@ final class Execution implements Action.Executor {
     /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState changed) {
         QueueState after = changed.unblock(now, level >= FeatureLevel.BLOCKED_ELEMENTS);
+        after = level < FeatureLevel.COMPACT_STATE ? after : after.withoutUnusedStamps();
         if (after.hasReleasedReasons()) {
             long key = after.reasonsKey();
             after = after.releaseReasons((first, last) -> bodies.add(new BodyChange.Release(key, first, last)));

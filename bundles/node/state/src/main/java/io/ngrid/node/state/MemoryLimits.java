@@ -68,7 +68,7 @@ public final class MemoryLimits {
                     + " below feature level " + FeatureLevel.MEMORY_BUDGET
                     + ". Acknowledge elements, or redrive or purge dead letters";
         }
-        return ample ? null : budget.rejection(state, footprint);
+        return ample ? null : budget.rejection(state, footprint, action.bytes());
     }
 
     private static boolean addsHeld(GridState state, Footprint footprint) {

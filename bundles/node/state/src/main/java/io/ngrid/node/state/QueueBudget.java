@@ -5,10 +5,14 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +76,12 @@ public record QueueBudget(long bytes, String node) {
         return Math.max(bytes / 100, (firstRejection() - state.queuesMemory().bytes()) / 2);
     }
 
+    /** How many items of any kind one action of a restore may add, so that the upper bound on its growth rejects nothing that fits. */
+    public int itemsPerAction() {
+        long largest = itemBytes(Kind.DEAD_LETTER) + itemBytes(Kind.ORDERING_KEY);
+        return (int) Math.max(1, Math.min(RestoreAction.MAX_ITEMS, bytes / 100 / largest));
+    }
+
     /** Whether every action with the given growth is admitted. */
     boolean isAmple(GridState state, long growth) {
         return state.queuesMemory().bytes() + growth <= firstRejection();
@@ -83,14 +93,14 @@ public record QueueBudget(long bytes, String node) {
 
     /** Returns the reason for rejecting an action, or null if every queue that it adds to is within its share. */
     @Nullable
-    String rejection(GridState state, Footprint footprint) {
+    String rejection(GridState state, Footprint footprint, long offeredBytes) {
         long free = bytes - state.queuesMemory().bytes();
         long growth = growth(footprint);
         for (Map.Entry<String, Demand> entry : demands(footprint).entrySet()) {
             QueueState queue = state.queue(entry.getKey());
             String reason = queue == null || queue.origin() != null // the state machine reports these
                     ? null
-                    : rejection(state, queue, entry.getValue(), free, growth);
+                    : rejection(state, queue, entry.getValue(), free, growth, offeredBytes);
             if (reason != null) {
                 return reason;
             }
@@ -98,7 +108,8 @@ public record QueueBudget(long bytes, String node) {
         return null;
     }
 
-    private @Nullable String rejection(GridState state, QueueState queue, Demand demand, long free, long growth) {
+    private @Nullable String rejection(
+            GridState state, QueueState queue, Demand demand, long free, long growth, long offeredBytes) {
         long letters = deadLettersMemory(state, queue);
         long used = queue.memoryBytes() + letters;
         long minimum = minimumShare(state);
@@ -108,9 +119,16 @@ public record QueueBudget(long bytes, String node) {
         Held held = queue.held();
         long received = letters + itemBytes(Kind.LEASE) * (held.inFlight() + (long) held.returned());
         if (demand.kinds.contains(Kind.LEASE)) {
-            return used > Math.max(minimum, RECEIVE_FACTOR * free) && received > minimum
+            return used > Math.max(minimum, RECEIVE_FACTOR * free)
+                            && received > minimum
+                            && !nextHaveRecords(queue, demand.leases)
                     ? message(
-                            state, queue, "receives", "Acknowledge its elements, or purge or redrive its dead letters")
+                            state,
+                            queue,
+                            "receives of new elements",
+                            2 * letters > received
+                                    ? "Purge or redrive its dead letters; workers can receive the redriven ones"
+                                    : "Acknowledge its elements in flight, or wait until its retries are due")
                     : null;
         }
         if (demand.kinds.contains(Kind.POLLED_DEAD_LETTER)) {
@@ -119,20 +137,67 @@ public record QueueBudget(long bytes, String node) {
                     : null;
         }
         if (demand.kinds.contains(Kind.REDRIVE)) {
-            return reserveUsed && queue.memoryBytes() > minimum && queue.size() > 0
+            return reserveUsed
+                            && queue.memoryBytes() > minimum
+                            && queue.size() > 0
+                            && nextHaveRecords(queue, DeliveryExecution.MAX_RECEIVE)
                     ? message(state, queue, "redrives", "Consume its ready elements first, or purge its dead letters")
                     : null;
         }
-        boolean replaces = demand.acks >= demand.elements && !demand.kinds.contains(Kind.DEDUP_KEY);
+        boolean replaces = replaces(queue, demand, offeredBytes);
         boolean tracksSizes = queue.settings().deliveries().capacityBytes() != null;
         long added = demand.bytes - (tracksSizes ? 0 : demand.sizeBytes);
         return !replaces && used + added > Math.max(minimum, OFFER_FACTOR * (free - growth + demand.bytes - added))
                 ? message(
                         state,
                         queue,
-                        added > minimum ? "this offer of " + demand.elements + " elements" : "offers",
-                        "Consume or purge its elements, purge or redrive its dead letters, or shorten its dedup.window")
+                        added > minimum
+                                ? "this offer of " + demand.elements + " elements, which may take " + added + " bytes"
+                                : "offers",
+                        added > used ? "Offer fewer elements at a time" : remedy(queue, letters))
                 : null;
+    }
+
+    /**
+     * Whether the elements that an action acknowledges or drops take as much memory as those that it offers. Of ready elements, only those
+     * with an ordering key take any.
+     */
+    private static boolean replaces(QueueState queue, Demand demand, long offeredBytes) {
+        if (demand.kinds.contains(Kind.DEDUP_KEY)) {
+            return false;
+        }
+        boolean drops = queue.dropsFor(offeredBytes);
+        if (demand.kinds.equals(EnumSet.of(Kind.ELEMENT))) {
+            return drops || demand.acks.size() >= demand.elements;
+        }
+        return (drops && hasOrderingKey(queue, queue.readyFrom(0)))
+                || demand.acks.stream()
+                                .filter(sequence -> hasOrderingKey(queue, sequence))
+                                .count()
+                        >= demand.elements;
+    }
+
+    private static boolean hasOrderingKey(QueueState queue, long sequence) {
+        DeliveryRecord record = queue.record(sequence);
+        return record != null && record.orderingKey() != 0;
+    }
+
+    /** Whether a receive would take only elements that already have a record, such as redriven ones, and so add none. */
+    private static boolean nextHaveRecords(QueueState queue, long count) {
+        List<Long> next = queue.readyFrom(0, Math.min(count, DeliveryExecution.MAX_RECEIVE));
+        return !next.isEmpty() && next.stream().allMatch(sequence -> queue.record(sequence) != null);
+    }
+
+    /** Addresses the largest part of a queue's memory. */
+    private static String remedy(QueueState queue, long letters) {
+        long keys = queue.dedupBytes();
+        long elements = queue.memoryBytes() - keys;
+        if (letters > Math.max(keys, elements)) {
+            return "Purge or redrive its dead letters";
+        }
+        return keys > elements
+                ? "Shorten its dedup.window, or wait until keys expire"
+                : "Consume or purge its elements";
     }
 
     /** The share of a queue however full the memory is. With their dead-letter queues, all queues together get an eighth of the budget. */
@@ -162,7 +227,8 @@ public record QueueBudget(long bytes, String node) {
         long bytes;
         long sizeBytes;
         long elements;
-        long acks;
+        final List<Long> acks = new ArrayList<>();
+        long leases;
     }
 
     private static Map<String, Demand> demands(Footprint footprint) {
@@ -171,13 +237,14 @@ public record QueueBudget(long bytes, String node) {
             Demand demand = demands.computeIfAbsent(use.queue(), name -> new Demand());
             demand.kinds.add(use.kind());
             demand.bytes += growth(use);
+            demand.leases += use.kind() == Kind.LEASE ? use.count() : 0;
             demand.sizeBytes += use.kind() == Kind.ELEMENT ? growth(use) : 0;
             demand.elements += use.kind() == Kind.ELEMENT ? use.count() : 0;
         }
         for (DeliveryRef ack : footprint.acks()) {
             Demand demand = demands.get(ack.queue());
             if (demand != null) {
-                demand.acks++;
+                demand.acks.add(ack.sequence());
             }
         }
         return demands;

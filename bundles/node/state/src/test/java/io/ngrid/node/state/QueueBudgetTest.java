@@ -3,9 +3,11 @@ package io.ngrid.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
@@ -153,7 +155,7 @@ class QueueBudgetTest {
         assertThat(fill(Item.DEDUPLICATED.action))
                 .matches(
                         "queue q has no memory left for offers: with its dead letters it takes \\d+ bytes on every node, all queues take"
-                                + " \\d+, and the budget is 1048576. Consume .* first on node-2");
+                                + " \\d+, and the budget is 1048576. Shorten .* first on node-2");
         assertThat(used()).isBetween(MIB * 89 / 100, MIB * 91 / 100);
 
         assertThat(fill(Item.IN_FLIGHT.action)).startsWith("queue q has no memory left for receives");
@@ -178,6 +180,84 @@ class QueueBudgetTest {
         admit(new DeliveryAction.Receive("q.dlq", 1, HOUR));
         admit(new QueueAction.Clear("q.dlq"));
         assertThat(receiveAndAck("q")).isEqualTo(10);
+    }
+
+    @Test
+    void poisonedQueueAboveTheBudgetDrainsByRedrivingAndReceiving() {
+        for (int i = 0; i < 5_000; i++) {
+            run.execute(Item.DEAD_LETTER.action.apply(i));
+        }
+        run.execute(offer("q", 5_000));
+        limits.setBudget(new QueueBudget(65_536, "node-2"));
+        assertThat(rejection(Item.IN_FLIGHT.action.apply(0))).contains("redrive its dead letters");
+
+        Action redrive = new DeliveryAction.Redrive("q", 1_000);
+        for (int left = 10_000; left > 0; ) {
+            if (rejection(new DeliveryAction.Receive("q", 10, HOUR)) == null) {
+                left -= receiveAndAck("q");
+            } else {
+                assertThat(admit(redrive)).isNotEqualTo(new Result.Count(0));
+            }
+        }
+    }
+
+    private Action replacing(Action offer) {
+        Result.Received received = (Result.Received) run.execute(new DeliveryAction.Receive("q", 1, HOUR));
+        DeliveryRef id =
+                new DeliveryRef("q", received.queue(), received.sequences().get(0), received.receipt());
+        return new CompositeAction.Atomically(List.of(), List.of(new DeliveryAction.Ack(id), offer));
+    }
+
+    @Test
+    void stepIsExemptOnlyIfItsOfferTakesNoMoreThanWhatItAcknowledges() {
+        run.execute(ordered("first"));
+        run.execute(offer("q", 3));
+        fill(Item.DELAYED.action);
+        limits.setBudget(new QueueBudget(used(), "node-2"));
+
+        admit(replacing(ordered("second")));
+        admit(replacing(new QueueAction.OfferWith("q", Envelope.wrap(BODY, null, Map.of("a", "b")), null, 0)));
+        assertThat(rejection(replacing(Item.DELAYED.action.apply(0)))).isNotNull();
+        assertThat(rejection(replacing(ordered("third")))).isNotNull();
+    }
+
+    @Test
+    void fullQueueThatDropsItsOldestElementAcceptsOffers() {
+        run.execute(new CatalogAction.DefineQueue(
+                new QueueSettings("q", "bytes", List.of(), 3_000, FullPolicy.DROP_OLDEST), true));
+        for (int i = 0; i < 2_999; i++) {
+            run.execute(Item.ORDERED_BY_FEW_KEYS.action.apply(i));
+        }
+        limits.setBudget(new QueueBudget(65_536, "node-2"));
+        assertThat(rejection(ordered("key-1"))).isNotNull();
+
+        run.execute(ordered("key-1"));
+
+        admit(ordered("key-1"));
+    }
+
+    @Test
+    void drainedQueueTakesAlmostNothing() {
+        for (int i = 0; i < 900; i++) {
+            grid.advance(20_000_000);
+            grid.run(offer("q", 1));
+        }
+
+        grid.run(new QueueAction.Poll("q", 900));
+
+        assertThat(grid.state.queuesMemory().bytes()).isLessThanOrEqualTo(32);
+    }
+
+    @Test
+    void remedyNamesWhatTakesTheMemory() {
+        assertThat(fill(Item.DEDUPLICATED.action))
+                .contains("Shorten its dedup.window")
+                .doesNotContain("purge");
+        admit(new CatalogAction.DeleteQueue("q", "", true));
+        admit(new CatalogAction.DefineQueue(QueueSettings.of("q", "bytes"), false));
+        assertThat(fill(Item.DELAYED.action))
+                .contains("Consume or purge its elements")
+                .doesNotContain("dedup", "redrive");
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.ngrid.node.client.queue;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
@@ -120,11 +122,30 @@ final class DeadLetters {
         Result.Redriven page = new Result.Redriven(0, 1, Long.MAX_VALUE);
         while (moved < max && page.next() != Result.Redriven.END) {
             int wanted = (int) Math.min(PAGE, max - moved);
-            page = calls.write(
-                    Result.Redriven.class, new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff()));
+            try {
+                page = calls.write(
+                        Result.Redriven.class,
+                        new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff()));
+            } catch (NotExecutedException e) {
+                return stopped(moved, e);
+            }
             moved += page.count();
         }
         return moved;
+    }
+
+    /** A redrive whose earlier pages took effect must not report that it was not executed. A full memory ends it as a full queue does. */
+    private long stopped(long moved, NotExecutedException cause) {
+        if (moved == 0) {
+            throw cause;
+        }
+        if (cause instanceof StorageFullException) {
+            return moved;
+        }
+        throw new OutcomeUnknownException(
+                "the redrive of queue " + queue + " stopped after " + moved
+                        + " dead letters; repeat it for the others. Its next step was " + cause.getMessage(),
+                cause);
     }
 
     /** Older levels have no cursor, so only the initial count ends the loop if a worker rejects the elements again. */
@@ -139,8 +160,13 @@ final class DeadLetters {
         long moved = 0;
         while (moved < max) {
             int wanted = (int) Math.min(PAGE, max - moved);
-            GridClient.WriteResult response = calls.write(new DeliveryAction.Redrive(queue, wanted));
-            long count = Failures.expect(Result.Count.class, response).value();
+            long count;
+            try {
+                count = calls.write(Result.Count.class, new DeliveryAction.Redrive(queue, wanted))
+                        .value();
+            } catch (NotExecutedException e) {
+                return stopped(moved, e);
+            }
             moved += count;
             if (count < wanted) {
                 break;

@@ -132,7 +132,9 @@ public final class DiskSpaceMonitor {
             reason = "storage full: " + Math.max(0, space.freeBytes() >> 20) + " MiB will be left on the disk after the"
                     + " next checkpoint, " + ceilMib(required) + " MiB are needed to accept writes"
                     + (space.isCritical() ? "; the log ran out of space, and no reserve is held" + reserveFailure : "")
-                    + ". Consume elements, or free disk space";
+                    + (space.freeBytes() > 0
+                            ? ". Consume elements, or free disk space"
+                            : ". Free disk space: consumed elements are deleted only after a checkpoint, which needs some");
         }
         reportFull(reason);
     }

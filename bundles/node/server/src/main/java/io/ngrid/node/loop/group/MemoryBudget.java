@@ -56,9 +56,10 @@ public final class MemoryBudget {
         return limit;
     }
 
-    /** Whether the heap may not hold two copies of a state. The default limit leaves room for a third of it again. */
+    /** Whether the heap may not hold two copies of a state. */
     public boolean isLarge(GridState state) {
-        return state.queuesMemory().bytes() > limit / 3;
+        long queues = state.queuesMemory().bytes();
+        return queues > limit / 3 || queues + state.mapsMemory() > heapBytes / 3;
     }
 
     public QueueBudget budget() {

@@ -70,10 +70,19 @@ final class DiskAdmission {
         for (Footprint.Use use : footprint.uses()) {
             QueueState queue = use.kind() == Kind.ELEMENT ? state.queue(use.queue()) : null;
             if (queue != null && room.exceedsShare(room.bytesOf(queue), writtenBytes)) {
-                return freesSpace(state, action, footprint) ? null : message(queue);
+                return freesSpace(state, action, footprint) || displaces(queue, use.count(), action.bytes())
+                        ? null
+                        : message(queue);
             }
         }
         return null;
+    }
+
+    /** Whether the queue drops about as much as it is offered. A capacity in elements alone does not bound its size. */
+    private boolean displaces(QueueState queue, long count, long bytes) {
+        return queue.dropsFor(bytes)
+                && (queue.settings().deliveries().capacityBytes() != null
+                        || bytes / count <= 2 * room.bodyBytesOf(queue) / Math.max(1, queue.totalSize()));
     }
 
     private boolean freesSpace(GridState state, Action action, Footprint footprint) {

@@ -145,18 +145,13 @@ final class ActionTable {
                     DISK_RESERVE,
                     MEMORY_RESERVE,
                     HELD_RESERVE),
-            row("redrive", 4, new DeliveryAction.Redrive("q", 2), MEMORY_RESERVE, CAPACITY, CAPACITY_BYTES),
-            row(
-                    "redrive-page",
-                    6,
-                    new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE),
-                    MEMORY_RESERVE,
-                    CAPACITY,
-                    CAPACITY_BYTES),
+            // Memory stops a redrive only while redriven elements are ready; see QueuesMemoryTest.
+            row("redrive", 4, new DeliveryAction.Redrive("q", 2), CAPACITY, CAPACITY_BYTES),
+            row("redrive-page", 6, new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE), CAPACITY, CAPACITY_BYTES),
             row("atomic-offer", 4, atomically(OFFER), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row("atomic-delayed", 4, atomically(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
             row("atomic-ack", 4, atomically(ACK)),
-            row("atomic-ack-and-delayed", 4, atomically(ACK, DELAYED), DISK_SHARE),
+            row("atomic-ack-and-delayed", 4, atomically(ACK, DELAYED), DISK_SHARE, OFFER_SHARE),
             row(
                     "atomic-ack-and-smaller-offer",
                     4,

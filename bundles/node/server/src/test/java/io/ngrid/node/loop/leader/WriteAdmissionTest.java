@@ -4,6 +4,7 @@ import static io.ngrid.node.loop.leader.ActionTable.MINUTE;
 import static io.ngrid.node.loop.leader.LeaderScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -121,6 +122,17 @@ class WriteAdmissionTest {
                 .containsExactly(
                         "storage full for queue q: with its dead letters it takes 100000 MiB on the leader's disk, and the last"
                                 + " 1024 MiB are kept for other queues. Consume or purge its elements and dead letters, or free disk space");
+    }
+
+    @Test
+    void fullQueueThatDropsItsOldestElementIsExemptFromTheDiskShare() {
+        run(new CatalogAction.DefineQueue(
+                new QueueSettings("q", "bytes", List.of(), 20, FullPolicy.DROP_OLDEST), true));
+        run(new QueueAction.Offer("q", Collections.nCopies(20, new byte[1])));
+        script.requests.limits(QueueBudget.UNLIMITED, new DiskRoom(MIB, 128 * MIB, 0, Map.of(Q, 20 * MIB)));
+
+        assertThat(run(offer((int) MIB))).isEmpty();
+        assertThat(run(offer((int) (3 * MIB)))).hasSize(1);
     }
 
     @Test

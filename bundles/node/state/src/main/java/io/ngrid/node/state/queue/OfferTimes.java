@@ -90,6 +90,12 @@ final class OfferTimes {
         return new OfferTimes(kept, until, spacing);
     }
 
+    /** Only the last timestamp, which must exist. */
+    OfferTimes last() {
+        return new OfferTimes(
+                new long[] {sequences[sequences.length - 1]}, new long[] {times[times.length - 1]}, resolution);
+    }
+
     /** The position of the timestamp that covers a sequence; -1 if the sequence precedes all of them. */
     private int at(long sequence) {
         int found = Arrays.binarySearch(sequences, sequence);

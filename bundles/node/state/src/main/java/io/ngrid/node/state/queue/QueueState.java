@@ -1,6 +1,7 @@
 package io.ngrid.node.state.queue;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.RangeConsumer;
 import io.ngrid.node.collect.SequenceRange;
@@ -186,6 +187,11 @@ public final class QueueState {
         Long limit = settings.deliveries().capacityBytes();
         return count <= room()
                 && (limit == null || bytes <= limit - deliveries.sizes().bytes());
+    }
+
+    /** Whether an offer of the given size finds the queue at its capacity, and displaces older elements. */
+    public boolean dropsFor(long bytes) {
+        return settings.fullPolicy() == FullPolicy.DROP_OLDEST && !hasRoom(1, bytes);
     }
 
     /** Whether the given bytes would fit if only the {@linkplain Held#timed timed} elements remained. Scans those elements. */
@@ -485,6 +491,12 @@ public final class QueueState {
                 deliveries.with(deliveries.offerTimes().with(tail, now, Math.min(lowestSequence(), tail), ttlNanos())));
     }
 
+    /** Drops the offer times of an empty queue, except the last, which may also cover the next elements. */
+    public QueueState withoutUnusedStamps() {
+        OfferTimes times = deliveries.offerTimes();
+        return times.times().length > 1 && totalSize() == 0 ? with(deliveries.with(times.last())) : this;
+    }
+
     /** After a change of settings, gives a timestamp to elements that have none and restarts the expiry scan. */
     public QueueState restamped(long now) {
         if (settings.deliveries().elementTtl() == null) {
@@ -584,6 +596,11 @@ public final class QueueState {
 
     public int dedupKeyCount() {
         return deliveries.dedup().size();
+    }
+
+    /** The part of {@link #memoryBytes} that the keys take. */
+    public long dedupBytes() {
+        return deliveries.dedup().byAge().memoryBytes();
     }
 
     public boolean hasDedupKey(UUID key) {
