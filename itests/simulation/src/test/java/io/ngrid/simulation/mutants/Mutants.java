@@ -566,7 +566,7 @@ public final class Mutants {
                     "110",
                     "one queue's use of memory stops the receives of all",
                     STATE + "QueueBudget.java",
-                    "used > Math.max(minimum, RECEIVE_FACTOR * free) && received > minimum",
+                    "used > Math.max(minimum, RECEIVE_FACTOR * free)\n                            && received > minimum",
                     "bytes - free > RECEIVE_FACTOR * free"),
             Mutant.of(
                     "111",
@@ -584,7 +584,7 @@ public final class Mutants {
                     "113",
                     "the memory budget is not checked",
                     STATE + "MemoryLimits.java",
-                    "return ample ? null : budget.rejection(state, footprint);",
+                    "return ample ? null : budget.rejection(state, footprint, action.bytes());",
                     "return null;"),
             Mutant.of(
                     "100",

@@ -3,7 +3,6 @@ package io.ngrid.node.state.queue;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.collect.RangeConsumer;
 import io.ngrid.node.collect.SequenceRange;
 import io.ngrid.node.collect.SequenceSet;
 import io.ngrid.node.collect.SequenceTree.Node;
@@ -533,7 +532,7 @@ public final class QueueState {
             consumer.accept(head, tail - 1);
         }
         if (deliveries.held().all() > 0) {
-            deliveries.records().leases().forEachKeyRange(consumer);
+            deliveries.records().leases().forEachKeyRange(consumer::accept);
             deliveries.records().others().forEachKeyRange((first, last) -> heldRanges(first, last, consumer));
         }
     }
@@ -553,6 +552,12 @@ public final class QueueState {
         for (Node<Long> run : set.lengths()) {
             consumer.accept(run.key, run.key + run.value - 1);
         }
+    }
+
+    /** Receives an inclusive range of sequences. */
+    @FunctionalInterface
+    public interface RangeConsumer {
+        void accept(long first, long last);
     }
 
     // ---- reasons in the body store [Q32]
