@@ -1,11 +1,12 @@
 package io.ngrid.node.collect;
 
 import io.ngrid.node.collect.SequenceTree.Node;
+import io.vavr.collection.Vector;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** Combines the results of searches in two maps that have no key in common. */
+/** Operations on the entries of sorted maps. Maps whose entries are combined must have no key in common. */
 public final class Nodes {
     private Nodes() {}
 
@@ -15,6 +16,30 @@ public final class Nodes {
 
     static <V> @Nullable Node<V> higher(@Nullable Node<V> one, @Nullable Node<V> other) {
         return one == null || (other != null && other.key > one.key) ? other : one;
+    }
+
+    /** Compares the entries of two maps of the same size. */
+    static boolean areEqual(Iterable<? extends Node<?>> ours, Iterable<? extends Node<?>> others) {
+        Iterator<? extends Node<?>> theirs = others.iterator();
+        for (Node<?> node : ours) {
+            Node<?> their = theirs.next();
+            if (their.key != node.key || !node.value.equals(their.value)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static <V> int hash(Iterable<Node<V>> entries) {
+        int hash = 1;
+        for (Node<V> node : entries) {
+            hash = 31 * (31 * hash + Long.hashCode(node.key)) + node.value.hashCode();
+        }
+        return hash;
+    }
+
+    static <V> String text(Iterable<Node<V>> entries) {
+        return Vector.ofAll(entries).map(node -> node.key + "=" + node.value).mkString("{", ", ", "}");
     }
 
     /** Merges two iterations in key order. */

@@ -2,7 +2,6 @@ package io.ngrid.node.collect;
 
 import io.ngrid.node.collect.SequenceTree.Aggregator;
 import io.ngrid.node.collect.SequenceTree.Node;
-import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -330,33 +329,16 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        if (other == this) {
-            return true;
-        }
-        if (!(other instanceof PackedMap<?> map) || map.size != size) {
-            return false;
-        }
-        Iterator<?> theirs = map.iterator();
-        for (Node<V> node : this) {
-            Node<?> their = (Node<?>) theirs.next();
-            if (their.key != node.key || !node.value.equals(their.value)) {
-                return false;
-            }
-        }
-        return true;
+        return other == this || (other instanceof PackedMap<?> map && map.size == size && Nodes.areEqual(this, map));
     }
 
     @Override
     public int hashCode() {
-        int hash = 1;
-        for (Node<V> node : this) {
-            hash = 31 * (31 * hash + Long.hashCode(node.key)) + node.value.hashCode();
-        }
-        return hash;
+        return Nodes.hash(this);
     }
 
     @Override
     public String toString() {
-        return Vector.ofAll(this).map(node -> node.key + "=" + node.value).mkString("{", ", ", "}");
+        return Nodes.text(this);
     }
 }

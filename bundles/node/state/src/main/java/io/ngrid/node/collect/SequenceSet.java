@@ -55,8 +55,7 @@ public record SequenceSet(PackedMap<Long> lengths) {
         if (position >= count()) {
             return Long.MAX_VALUE;
         }
-        // The run that contains the position starts at the highest sequence that has at most so many members in earlier
-        // runs.
+        // Finds the highest sequence whose earlier runs have at most position members. The wanted run starts there.
         long low = ceiling(0);
         long high = lastRun();
         while (low < high) {

@@ -1,6 +1,5 @@
 package io.ngrid.node.collect;
 
-import io.vavr.collection.Vector;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.ToLongFunction;
@@ -419,30 +418,18 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        if (!(other instanceof SequenceTree<?> tree) || tree.size != size) {
-            return false;
-        }
-        Iterator<?> theirs = tree.iterator();
-        for (Node<V> node : tree.root == root ? empty(aggregator) : this) {
-            Node<?> their = (Node<?>) theirs.next();
-            if (their.key != node.key || !node.value.equals(their.value)) {
-                return false;
-            }
-        }
-        return true;
+        return other instanceof SequenceTree<?> tree
+                && tree.size == size
+                && (tree.root == root || Nodes.areEqual(this, tree));
     }
 
     @Override
     public int hashCode() {
-        int hash = 1;
-        for (Node<V> node : this) {
-            hash = 31 * (31 * hash + Long.hashCode(node.key)) + node.value.hashCode();
-        }
-        return hash;
+        return Nodes.hash(this);
     }
 
     @Override
     public String toString() {
-        return Vector.ofAll(this).map(node -> node.key + "=" + node.value).mkString("{", ", ", "}");
+        return Nodes.text(this);
     }
 }

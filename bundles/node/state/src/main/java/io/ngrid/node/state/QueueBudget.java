@@ -137,10 +137,7 @@ public record QueueBudget(long bytes, String node) {
                     : null;
         }
         if (demand.kinds.contains(Kind.REDRIVE)) {
-            return reserveUsed
-                            && queue.memoryBytes() > minimum
-                            && queue.size() > 0
-                            && nextHaveRecords(queue, DeliveryExecution.MAX_RECEIVE)
+            return reserveUsed && queue.memoryBytes() > minimum && nextHaveRecords(queue, DeliveryExecution.MAX_RECEIVE)
                     ? message(state, queue, "redrives", "Consume its ready elements first, or purge its dead letters")
                     : null;
         }
