@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param capacityBytes the maximum total size of the elements in bytes, at least 1; unbounded if unset
  * @param strict whether delivery pauses while an element is in flight or waiting for redelivery; {@code false} if unset
  * @param deadLetters the name of the dead-letter queue; {@code NAME.dlq} if unset
- * @since 1.1
  * @param dedupWindow how long deduplication keys are remembered, 1 second to 366 days; by default {@link #DEFAULT_DEDUP_WINDOW}
+ * @param topic the name of the {@link DistributedTopic} that the queue subscribes to; none if unset
+ * @param filter the publications of that topic that enter the queue; all if unset
+ * @since 1.1
  */
 public record DeliverySettings(
         @Nullable Integer maxDeliveries,
@@ -23,7 +25,9 @@ public record DeliverySettings(
         @Nullable Long capacityBytes,
         @Nullable Boolean strict,
         @Nullable String deadLetters,
-        @Nullable Duration dedupWindow) {
+        @Nullable Duration dedupWindow,
+        @Nullable String topic,
+        @Nullable HeaderFilter filter) {
     /**
      * The default of {@code dedup.window}.
      *
@@ -62,6 +66,30 @@ public record DeliverySettings(
                 && (dedupWindow.compareTo(MIN_TTL) < 0 || dedupWindow.compareTo(Delivery.MAX_DELAY) > 0)) {
             throw new ConfigurationException("dedup.window = " + dedupWindow + "; allowed: 1 s to 366 days");
         }
+        if (topic != null) {
+            Names.check("topic", topic);
+        }
+    }
+
+    /**
+     * Creates settings without a topic.
+     *
+     * @param maxDeliveries see the record
+     * @param elementTtl see the record
+     * @param capacityBytes see the record
+     * @param strict see the record
+     * @param deadLetters see the record
+     * @param dedupWindow see the record
+     * @since 1.4
+     */
+    public DeliverySettings(
+            @Nullable Integer maxDeliveries,
+            @Nullable Duration elementTtl,
+            @Nullable Long capacityBytes,
+            @Nullable Boolean strict,
+            @Nullable String deadLetters,
+            @Nullable Duration dedupWindow) {
+        this(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, null, null);
     }
 
     /**
@@ -95,7 +123,9 @@ public record DeliverySettings(
                 capacityBytes == null ? others.capacityBytes : capacityBytes,
                 strict == null ? others.strict : strict,
                 deadLetters == null ? others.deadLetters : deadLetters,
-                dedupWindow == null ? others.dedupWindow : dedupWindow);
+                dedupWindow == null ? others.dedupWindow : dedupWindow,
+                topic == null ? others.topic : topic,
+                filter == null ? others.filter : filter);
     }
 
     /**
@@ -106,7 +136,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withMaxDeliveries(@Nullable Integer value) {
-        return new DeliverySettings(value, elementTtl, capacityBytes, strict, deadLetters, dedupWindow);
+        return new DeliverySettings(value, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -116,7 +146,8 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withElementTtl(@Nullable Duration value) {
-        return new DeliverySettings(maxDeliveries, value, capacityBytes, strict, deadLetters, dedupWindow);
+        return new DeliverySettings(
+                maxDeliveries, value, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -126,7 +157,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withCapacityBytes(@Nullable Long value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, value, strict, deadLetters, dedupWindow);
+        return new DeliverySettings(maxDeliveries, elementTtl, value, strict, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -137,7 +168,8 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow);
+        return new DeliverySettings(
+                maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -147,7 +179,8 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withDeadLetters(@Nullable String value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, strict, value, dedupWindow);
+        return new DeliverySettings(
+                maxDeliveries, elementTtl, capacityBytes, strict, value, dedupWindow, topic, filter);
     }
 
     /**
@@ -158,6 +191,31 @@ public record DeliverySettings(
      * @since 1.4
      */
     public DeliverySettings withDedupWindow(@Nullable Duration value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, value);
+        return new DeliverySettings(
+                maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, value, topic, filter);
+    }
+
+    /**
+     * Returns a copy that subscribes the queue to a topic.
+     *
+     * @param value the name of the topic, or null to leave it unset
+     * @return the copy
+     * @since 1.5
+     */
+    public DeliverySettings withTopic(@Nullable String value) {
+        return new DeliverySettings(
+                maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, value, filter);
+    }
+
+    /**
+     * Returns a copy with another filter for the publications of its topic.
+     *
+     * @param value the filter, or null to leave it unset
+     * @return the copy
+     * @since 1.5
+     */
+    public DeliverySettings withFilter(@Nullable HeaderFilter value) {
+        return new DeliverySettings(
+                maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, value);
     }
 }

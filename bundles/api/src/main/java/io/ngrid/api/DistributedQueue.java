@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -445,5 +446,126 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      */
     default boolean cancel(long sequence) {
         throw new UnsupportedOperationException("cancel");
+    }
+
+    /**
+     * Appends an element with options, waiting up to the given time for capacity.
+     *
+     * @param element the element
+     * @param options its options; a delay and a time to live begin when the element is added
+     * @param timeout the maximum time to wait
+     * @return whether it was added, and its sequence
+     * @throws InterruptedException if the thread is interrupted and the operation is known not to have been executed
+     * @since 1.5
+     */
+    default OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException {
+        throw new UnsupportedOperationException("offer");
+    }
+
+    /**
+     * Atomically appends elements in order, each with its own options. Duplicates are omitted, also within the list. If the others do not all
+     * fit, none is added.
+     *
+     * @param elements up to {@value NGridNode#MAX_PARTS} elements with a total size of at most 8 MiB
+     * @param options provides the options of each element, on the calling thread
+     * @return the result of each element; all are {@code FULL} if they do not fit
+     * @since 1.5
+     */
+    default List<OfferResult> offerAll(List<? extends E> elements, Function<? super E, OfferOptions> options) {
+        throw new UnsupportedOperationException("offerAll");
+    }
+
+    /**
+     * Starts a worker; see {@link QueueConsumer#start}.
+     *
+     * @param settings the settings of the consumer
+     * @param listener processes the elements
+     * @return the running consumer; close it to stop consuming
+     * @since 1.5
+     */
+    default QueueConsumer consume(ConsumerSettings settings, QueueListener<? super E> listener) {
+        return QueueConsumer.start(this, settings, listener);
+    }
+
+    /**
+     * The asynchronous form of {@link #receive(int, Duration, Duration)}. It uses no thread while it waits. If the caller cancels or
+     * completes the future, the wait ends, and elements that were leased meanwhile are released.
+     *
+     * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
+     * @param wait the maximum time to wait for the first element
+     * @param lease the lease duration
+     * @return a future of the deliveries
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
+        throw new UnsupportedOperationException("receiveAsync");
+    }
+
+    /**
+     * Leases those of the given elements that are ready, without waiting. A consumer can thus scan with {@link QueueAdmin#list}, and lease only
+     * what it wants. A paused queue delivers nothing, and a strict queue only elements that no other ready element precedes. An element that
+     * waits for its ordering key is not ready.
+     *
+     * @param sequences 1 to {@value #MAX_RECEIVE} sequences, in the order of preference
+     * @param lease the lease duration
+     * @return a future of the deliveries, in the same order; cancellation works as for {@link #receiveAsync}
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> receiveChosenAsync(List<Long> sequences, Duration lease) {
+        throw new UnsupportedOperationException("receiveChosenAsync");
+    }
+
+    /**
+     * Leases the elements that follow the given deliveries in their ordering keys, without waiting. No other consumer gets an element of such
+     * a key until all its deliveries are settled. If one is returned or its lease expires, the later deliveries of its key become stale, and
+     * their attempts do not count.
+     *
+     * @param held 1 to {@value #MAX_RECEIVE} deliveries of this queue; those that are stale or have no ordering key are ignored
+     * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
+     * @param lease the lease duration
+     * @return a future of the deliveries, in order within each key; cancellation works as for {@link #receiveAsync}
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> receiveFollowingAsync(
+            Collection<? extends Delivery<E>> held, int max, Duration lease) {
+        throw new UnsupportedOperationException("receiveFollowingAsync");
+    }
+
+    /**
+     * Extends the leases of many deliveries; see {@link Delivery#extend}.
+     *
+     * @param deliveries deliveries of this queue
+     * @param lease the new lease duration
+     * @return a future of the deliveries that were stale; all others were extended
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> extendAllAsync(
+            Collection<? extends Delivery<E>> deliveries, Duration lease) {
+        throw new UnsupportedOperationException("extendAllAsync");
+    }
+
+    /**
+     * Returns many deliveries to the queue without counting their attempts; see {@link Delivery#release}.
+     *
+     * @param deliveries deliveries of this queue
+     * @return a future of the deliveries that were stale; all others were returned
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> releaseAllAsync(Collection<? extends Delivery<E>> deliveries) {
+        throw new UnsupportedOperationException("releaseAllAsync");
+    }
+
+    /**
+     * Returns many deliveries to the queue, and counts the attempt of each; see {@link Delivery#nack(Duration, String)}.
+     *
+     * @param deliveries deliveries of this queue
+     * @param delay the time before they are delivered again
+     * @param reason recorded for those that become dead letters
+     * @return a future of the deliveries that were stale; all others were returned
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> nackAllAsync(
+            Collection<? extends Delivery<E>> deliveries, Duration delay, String reason) {
+        throw new UnsupportedOperationException("nackAllAsync");
     }
 }

@@ -13,8 +13,8 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface NGridNode extends AutoCloseable {
-    /** The maximum number of parts in one call of {@code atomically}. */
-    int MAX_PARTS = 1_000;
+    /** The maximum number of parts in one call of {@code atomically}. Below feature level 10, it is 1,000. */
+    int MAX_PARTS = 10_000;
 
     /**
      * Returns the ID of this node.
@@ -231,6 +231,92 @@ public interface NGridNode extends AutoCloseable {
      */
     default void deleteMap(String name, boolean force) {
         throw new UnsupportedOperationException();
+    }
+
+    /**
+     * Returns the topics that are known to this node.
+     *
+     * @return the settings of each topic, sorted by name
+     * @since 1.5
+     */
+    default List<TopicSettings> topics() {
+        return List.of();
+    }
+
+    /**
+     * Returns a handle for the named topic, which is created like a queue; see {@link #queue(String, Codec)}.
+     *
+     * @param name the name of the topic
+     * @param codec the codec for the elements
+     * @param <E> the type of the elements
+     * @return the topic
+     * @throws ConfigurationException if the name is invalid
+     * @since 1.5
+     */
+    default <E> DistributedTopic<E> topic(String name, Codec<E> codec) {
+        throw new UnsupportedOperationException("topic");
+    }
+
+    /**
+     * Returns a handle for a topic, which is created with the given settings if it does not exist; see {@link #queue(QueueSettings, Codec)}.
+     *
+     * @param settings the settings
+     * @param codec the codec for the elements
+     * @param <E> the type of the elements
+     * @return the topic
+     * @since 1.5
+     */
+    default <E> DistributedTopic<E> topic(TopicSettings settings, Codec<E> codec) {
+        throw new UnsupportedOperationException("topic");
+    }
+
+    /**
+     * Creates a topic explicitly, which is required only to recreate a deleted one.
+     *
+     * @param settings the settings of the topic
+     * @throws ConfigurationException if the topic or one of its subscriptions exists with another codec
+     * @since 1.5
+     */
+    default void createTopic(TopicSettings settings) {
+        throw new UnsupportedOperationException("createTopic");
+    }
+
+    /**
+     * Changes the settings of a topic. Classes can always be appended, also to those of its subscriptions. Any other change of the codec or
+     * the classes requires that it has no subscriptions.
+     *
+     * @param settings the new settings
+     * @throws ConfigurationException if its subscriptions prevent the change; nothing is changed
+     * @throws NotExecutedException if the topic does not exist
+     * @since 1.5
+     */
+    default void changeTopic(TopicSettings settings) {
+        throw new UnsupportedOperationException("changeTopic");
+    }
+
+    /**
+     * Deletes a topic and its temporary subscriptions. Applications and configuration files that still refer to it get a
+     * {@link ConfigurationException} until it is recreated with {@link #createTopic}.
+     *
+     * @param name the name of the topic
+     * @param force whether to delete its durable subscriptions too, whose elements are then lost
+     * @throws NotExecutedException if the topic does not exist, or has durable subscriptions and {@code force} is {@code false}
+     * @since 1.5
+     */
+    default void deleteTopic(String name, boolean force) {
+        throw new UnsupportedOperationException("deleteTopic");
+    }
+
+    /**
+     * Creates a temporary queue. It rejects offers beyond {@link TemporaryQueue#DEFAULT_CAPACITY_BYTES}.
+     *
+     * @param codec the codec for the elements
+     * @param <E> the type of the elements
+     * @return its ownership; close it to delete the queue
+     * @since 1.5
+     */
+    default <E> TemporaryQueue<E> temporaryQueue(Codec<E> codec) {
+        throw new UnsupportedOperationException("temporaryQueue");
     }
 
     /**

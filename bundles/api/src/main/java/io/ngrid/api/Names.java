@@ -15,6 +15,9 @@ public final class Names {
     /** The maximum length of a queue, map or cluster name, in characters. */
     public static final int MAX_NAME = 128;
 
+    private static final String TOPIC = "topic:";
+    private static final String TEMPORARY = "temporary:";
+
     private static final Pattern ALPHABET = Pattern.compile("[A-Za-z0-9._-]+");
 
     private Names() {}
@@ -30,6 +33,65 @@ public final class Names {
      */
     public static String check(String what, String name) {
         return check(what, name, MAX_NAME);
+    }
+
+    /**
+     * Validates the name of a queue, which may also be that of a {@link TemporaryQueue} or the {@linkplain #ofTopic qualified name} of a topic.
+     *
+     * @param name the name to validate
+     * @return {@code name}
+     * @throws ConfigurationException see {@link #check(String, String)}
+     * @since 1.5
+     */
+    public static String checkQueue(String name) {
+        check(isTopic(name) ? "topic" : "queue", unqualified(name));
+        return name;
+    }
+
+    /**
+     * Returns the qualified name of a topic, {@code topic:NAME}. It stands for the topic wherever a queue can be named as the target of an
+     * offer, such as in an {@link AtomicPart}.
+     *
+     * @param topic the name of the topic
+     * @return the qualified name
+     * @throws ConfigurationException if the name is invalid
+     * @since 1.5
+     */
+    public static String ofTopic(String topic) {
+        return TOPIC + check("topic", topic);
+    }
+
+    /**
+     * Returns whether a name is the {@linkplain #ofTopic qualified name} of a topic.
+     *
+     * @param name any name
+     * @return {@code true} if it starts with {@code topic:}
+     * @since 1.5
+     */
+    public static boolean isTopic(String name) {
+        return name.startsWith(TOPIC);
+    }
+
+    /**
+     * Returns whether a name is that of a {@link TemporaryQueue}.
+     *
+     * @param name any name
+     * @return {@code true} if it starts with {@code temporary:}
+     * @since 1.5
+     */
+    public static boolean isTemporary(String name) {
+        return name.startsWith(TEMPORARY);
+    }
+
+    /**
+     * Removes {@code topic:} or {@code temporary:} from the start of a name.
+     *
+     * @param name any name
+     * @return the rest, or the whole name if it has neither
+     * @since 1.5
+     */
+    public static String unqualified(String name) {
+        return name.substring(isTopic(name) ? TOPIC.length() : isTemporary(name) ? TEMPORARY.length() : 0);
     }
 
     /** A syntax check only: accepts any single printable word, and leaves the rest to name resolution. */

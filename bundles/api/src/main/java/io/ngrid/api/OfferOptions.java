@@ -27,23 +27,47 @@ public final class OfferOptions {
     /** The maximum total length of the names and values of the headers. */
     public static final int MAX_HEADER_LENGTH = 4_096;
 
+    /**
+     * The highest priority. The lowest is 0.
+     *
+     * @since 1.5
+     */
+    public static final int MAX_PRIORITY = 9;
+
+    /**
+     * The priority of an element that is offered without one.
+     *
+     * @since 1.5
+     */
+    public static final int DEFAULT_PRIORITY = 4;
+
+    private static final Duration MIN_TTL = Duration.ofMillis(1);
+    private static final Duration MAX_TTL = Duration.ofDays(3_660);
+
     /** No options. */
-    public static final OfferOptions NONE = new OfferOptions(null, null, Map.of(), Duration.ZERO);
+    public static final OfferOptions NONE =
+            new OfferOptions(null, null, Map.of(), Duration.ZERO, DEFAULT_PRIORITY, null);
 
     private final @Nullable String deduplicationKey;
     private final @Nullable String orderingKey;
     private final Map<String, String> headers;
     private final Duration delay;
+    private final int priority;
+    private final @Nullable Duration timeToLive;
 
     private OfferOptions(
             @Nullable String deduplicationKey,
             @Nullable String orderingKey,
             Map<String, String> headers,
-            Duration delay) {
+            Duration delay,
+            int priority,
+            @Nullable Duration timeToLive) {
         this.deduplicationKey = deduplicationKey;
         this.orderingKey = orderingKey;
         this.headers = headers;
         this.delay = delay;
+        this.priority = priority;
+        this.timeToLive = timeToLive;
     }
 
     /**
@@ -53,7 +77,7 @@ public final class OfferOptions {
      * @return the changed options
      */
     public OfferOptions withDeduplicationKey(String key) {
-        return new OfferOptions(Objects.requireNonNull(key, "key"), orderingKey, headers, delay);
+        return new OfferOptions(Objects.requireNonNull(key, "key"), orderingKey, headers, delay, priority, timeToLive);
     }
 
     /**
@@ -67,7 +91,7 @@ public final class OfferOptions {
             throw new IllegalArgumentException(
                     "an ordering key of " + key.length() + " characters is not allowed: 1 to " + MAX_ORDERING_KEY);
         }
-        return new OfferOptions(deduplicationKey, wellFormed(key), headers, delay);
+        return new OfferOptions(deduplicationKey, wellFormed(key), headers, delay, priority, timeToLive);
     }
 
     /**
@@ -89,7 +113,8 @@ public final class OfferOptions {
                     "header '" + Printable.value(name) + "' is not allowed: an element can have " + MAX_HEADERS
                             + " named headers with " + MAX_HEADER_LENGTH + " characters in total");
         }
-        return new OfferOptions(deduplicationKey, orderingKey, Collections.unmodifiableMap(more), delay);
+        return new OfferOptions(
+                deduplicationKey, orderingKey, Collections.unmodifiableMap(more), delay, priority, timeToLive);
     }
 
     /**
@@ -102,7 +127,57 @@ public final class OfferOptions {
         if (time.isNegative() || time.compareTo(Delivery.MAX_DELAY) > 0) {
             throw new IllegalArgumentException("a delay of " + time + " is not allowed: 0 to 366 days");
         }
-        return new OfferOptions(deduplicationKey, orderingKey, headers, time);
+        return new OfferOptions(deduplicationKey, orderingKey, headers, time, priority, timeToLive);
+    }
+
+    /**
+     * Delivers the element before all ready elements with a lower priority. It never overtakes an element with its ordering key, and a strict
+     * queue ignores priorities.
+     *
+     * @param value 0 to {@value #MAX_PRIORITY}
+     * @return the changed options
+     * @since 1.5
+     */
+    public OfferOptions withPriority(int value) {
+        if (value < 0 || value > MAX_PRIORITY) {
+            throw new IllegalArgumentException("a priority of " + value + " is not allowed: 0 to " + MAX_PRIORITY);
+        }
+        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, value, timeToLive);
+    }
+
+    /**
+     * Lets the element expire after a time that runs from the offer, also during a delay. If the queue has an {@code element.ttl}, the shorter
+     * one applies.
+     *
+     * @param time 1 ms to 3,660 days; must be longer than the delay
+     * @return the changed options
+     * @since 1.5
+     */
+    public OfferOptions withTimeToLive(Duration time) {
+        if (time.compareTo(MIN_TTL) < 0 || time.compareTo(MAX_TTL) > 0) {
+            throw new IllegalArgumentException("a time to live of " + time + " is not allowed: 1 ms to 3660 days");
+        }
+        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, priority, time);
+    }
+
+    /**
+     * Returns the priority.
+     *
+     * @return 0 to {@value #MAX_PRIORITY}
+     * @since 1.5
+     */
+    public int priority() {
+        return priority;
+    }
+
+    /**
+     * Returns the time to live.
+     *
+     * @return the time, if any
+     * @since 1.5
+     */
+    public Optional<Duration> timeToLive() {
+        return Optional.ofNullable(timeToLive);
     }
 
     /**

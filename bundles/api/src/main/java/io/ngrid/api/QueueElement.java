@@ -97,4 +97,24 @@ public interface QueueElement<E> {
     default Optional<String> orderingKey() {
         return Optional.empty();
     }
+
+    /**
+     * Returns the priority with which the element was offered.
+     *
+     * @return 0 to {@value OfferOptions#MAX_PRIORITY}
+     * @since 1.5
+     */
+    default int priority() {
+        return OfferOptions.DEFAULT_PRIORITY;
+    }
+
+    /**
+     * Returns the time to live with which the element was offered. It does not reflect the queue's {@code element.ttl}.
+     *
+     * @return the whole time, not its remainder, if the element has one
+     * @since 1.5
+     */
+    default Optional<Duration> timeToLive() {
+        return Optional.empty();
+    }
 }

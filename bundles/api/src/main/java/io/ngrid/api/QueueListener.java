@@ -55,4 +55,13 @@ public interface QueueListener<E> {
     default void onDelivery(Delivery<E> delivery) throws Exception {
         onElement(delivery.element());
     }
+
+    /**
+     * Called if the listener has a temporary subscription to a topic and has missed publications, because it was too slow or its node was
+     * cut off from the cluster. Later publications still arrive. A listener that keeps a cache should reload it. NGrid also logs a warning.
+     *
+     * @throws Exception to be logged
+     * @since 1.5
+     */
+    default void onMissed() throws Exception {}
 }

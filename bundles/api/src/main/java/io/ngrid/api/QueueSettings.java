@@ -27,7 +27,7 @@ public record QueueSettings(
      * @throws ConfigurationException if a name is invalid or the capacity is less than 1
      */
     public QueueSettings {
-        Names.check("queue", name);
+        Names.checkQueue(name);
         Names.check("codec", codec);
         classes = List.copyOf(classes);
         if (capacity < 1) {
@@ -68,6 +68,28 @@ public record QueueSettings(
      */
     public QueueSettings with(DeliverySettings changed) {
         return new QueueSettings(name, codec, classes, capacity, fullPolicy, changed);
+    }
+
+    /**
+     * Returns a copy of these settings with the given capacity.
+     *
+     * @param elements the maximum number of elements, at least 1, or {@link Long#MAX_VALUE} for no limit
+     * @return the new settings
+     * @since 1.5
+     */
+    public QueueSettings withCapacity(long elements) {
+        return new QueueSettings(name, codec, classes, elements, fullPolicy, deliveries);
+    }
+
+    /**
+     * Returns a copy of these settings with the given full policy.
+     *
+     * @param policy what happens to an offer when the queue is full
+     * @return the new settings
+     * @since 1.5
+     */
+    public QueueSettings withFullPolicy(FullPolicy policy) {
+        return new QueueSettings(name, codec, classes, capacity, policy, deliveries);
     }
 
     /**

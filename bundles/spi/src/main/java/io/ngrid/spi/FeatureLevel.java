@@ -91,6 +91,18 @@ public final class FeatureLevel {
     /** Checkpoints store the state of elements in packed form, and the reasons of new dead letters are in the body store. */
     public static final int COMPACT_STATE = 10;
 
+    /** Topics, subscriptions and temporary queues. */
+    public static final int TOPICS = 10;
+
+    /** An element can have a priority and its own time to live. */
+    public static final int PRIORITIES = 10;
+
+    /** A consumer can lease chosen elements, and several elements of one ordering key. */
+    public static final int CHOSEN_RECEIVES = 10;
+
+    /** Batches with options per element, and atomic steps of more than 1,000 parts. */
+    public static final int LARGE_STEPS = 10;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 10;
 

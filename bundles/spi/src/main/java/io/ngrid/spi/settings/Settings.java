@@ -2,6 +2,7 @@ package io.ngrid.spi.settings;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
@@ -131,7 +132,25 @@ public final class Settings {
                             .exportedAs("strict")
                             .labelled("strict order")
                             .withOption()
-                            .fromLevel(4)));
+                            .fromLevel(4),
+                    delivery("topic", String.class, name("topic"), DeliverySettings::topic, DeliverySettings::withTopic)
+                            .described("Name of the topic that this queue subscribes to.")
+                            .withOption()
+                            .fromLevel(10)
+                            .storedAtBit(2),
+                    delivery(
+                                    "filter",
+                                    HeaderFilter.class,
+                                    Value.text("all, or conditions on headers such as region=eu|us, type=order")
+                                            .map(HeaderFilter::parse),
+                                    DeliverySettings::filter,
+                                    DeliverySettings::withFilter)
+                            .described(
+                                    "Publications of the topic that enter this queue, such as region=eu|us, type=order.")
+                            .byDefault(HeaderFilter.ALL)
+                            .withOption()
+                            .fromLevel(10)
+                            .storedAtBit(3)));
 
     /** The settings of a map. */
     public static final SettingsTable<MapSettings> MAP = new SettingsTable<>(

@@ -9,6 +9,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
@@ -27,6 +28,7 @@ public final class Failures {
             case OTHER_SETTINGS, DELETED -> new ConfigurationException(message);
             case TOO_MANY -> new OverloadedException("not executed: " + message);
             case STORAGE_FULL -> new StorageFullException("not executed: " + message);
+            case SUBSCRIPTION_FULL -> new SubscriptionFullException("not executed: " + message);
             case NOT_ALLOWED -> new IllegalArgumentException(message);
             case SUPERSEDED -> new OutcomeUnknownException("outcome unknown: " + message);
             case UNKNOWN_NAME, BAD_COMMAND, NOT_EMPTY, WRONG_STATE ->

@@ -60,7 +60,12 @@ public final class ActionCodec {
         RELEASE_LOCK(62, FeatureLevel.LOCKS, ALONE),
         CHECK_LOCK(63, FeatureLevel.LOCKS, ALONE),
         RAISE_TOKENS(64, FeatureLevel.LOCKS, ALONE),
-        BREAK_LOCK(65, FeatureLevel.LOCK_BREAKING, ALONE);
+        BREAK_LOCK(65, FeatureLevel.LOCK_BREAKING, ALONE),
+        RECEIVE_CHOSEN(66, FeatureLevel.CHOSEN_RECEIVES, BATCHABLE),
+        RECEIVE_FOLLOWING(67, FeatureLevel.CHOSEN_RECEIVES, BATCHABLE),
+        OFFER_EACH(68, FeatureLevel.LARGE_STEPS, ALONE),
+        CREATE_TEMPORARY(69, FeatureLevel.TOPICS, ALONE),
+        RENEW_TEMPORARY(70, FeatureLevel.TOPICS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -162,6 +167,17 @@ public final class ActionCodec {
             case CHECK_LOCK -> new LockAction.Check(in.string(), in.varint());
             case RAISE_TOKENS -> new LockAction.RaiseTokens(in.varint());
             case BREAK_LOCK -> new LockAction.Break(in.string(), in.varint());
+            case RECEIVE_CHOSEN ->
+                new DeliveryAction.ReceiveChosen(in.string(), in.list(count(in), ByteReader::varint), in.varint());
+            case RECEIVE_FOLLOWING ->
+                new DeliveryAction.ReceiveFollowing(
+                        in.string(), in.list(count(in), ActionCodec::delivery), in.integer(), in.varint());
+            case OFFER_EACH ->
+                new CompositeAction.OfferEach(
+                        in.list(count(in), offer -> (QueueAction.OfferWith) read(Opcode.OFFER_WITH, offer)));
+            case CREATE_TEMPORARY ->
+                new CatalogAction.CreateTemporary(SettingsCodec.readExtendedQueue(in), in.varint());
+            case RENEW_TEMPORARY -> new CatalogAction.RenewTemporary(in.strings(), in.varint());
             case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));
             case ATOMICALLY ->
                 new CompositeAction.Atomically(

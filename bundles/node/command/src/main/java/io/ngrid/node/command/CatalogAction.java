@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.spi.settings.Settings;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Actions that create, change and delete queues and maps. */
@@ -226,6 +227,68 @@ public sealed interface CatalogAction extends Action {
         }
     }
 
+    /**
+     * Creates a temporary queue [Q37]. Returns {@link Result.Done}. {@link DeleteQueue} deletes it before its lease expires.
+     *
+     * @param settings with a new name that starts with {@code temporary:}
+     */
+    record CreateTemporary(QueueSettings settings, long leaseNanos) implements CatalogAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.CREATE_TEMPORARY;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeExtended(out, settings);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
+        }
+    }
+
+    /** Extends the leases of those temporary queues that still exist [Q37]. Returns their number as a {@link Result.Count}. */
+    record RenewTemporary(List<String> queues, long leaseNanos) implements CatalogAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RENEW_TEMPORARY;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.strings(queues);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
         Result execute(CreateQueue action);
@@ -239,5 +302,9 @@ public sealed interface CatalogAction extends Action {
         Result execute(DeleteQueue action);
 
         Result execute(DeleteMap action);
+
+        Result execute(CreateTemporary action);
+
+        Result execute(RenewTemporary action);
     }
 }

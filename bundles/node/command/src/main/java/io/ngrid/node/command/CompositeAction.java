@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -59,6 +60,9 @@ public sealed interface CompositeAction extends Action {
      *     unconditional {@link MapAction.Put} and {@link MapAction.Remove}
      */
     record Atomically(List<Condition> conditions, List<Action> steps) implements CompositeAction {
+        /** The number of parts that a client may send below {@link FeatureLevel#LARGE_STEPS}. */
+        public static final int SMALL_STEP = 1_000;
+
         @Override
         public long bytes() {
             long bytes = 0;
@@ -78,7 +82,8 @@ public sealed interface CompositeAction extends Action {
 
         @Override
         public int level() {
-            return steps.stream().mapToInt(Action::level).reduce(opcode().level, Math::max);
+            int own = conditions.size() + steps.size() > SMALL_STEP ? FeatureLevel.LARGE_STEPS : opcode().level;
+            return steps.stream().mapToInt(Action::level).reduce(own, Math::max);
         }
 
         @Override
@@ -104,6 +109,35 @@ public sealed interface CompositeAction extends Action {
         }
     }
 
+    /** Executes offers in order, and omits duplicates. If one does not fit, none has an effect. Returns {@link Result.OfferedEach}. */
+    record OfferEach(List<QueueAction.OfferWith> offers) implements CompositeAction {
+        @Override
+        public long bytes() {
+            return offers.stream().mapToLong(Action::bytes).sum();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.OFFER_EACH;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return offers.stream().map(offer -> offer.footprint(state)).reduce(Footprint.NONE, Footprint::plus);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.varint(offers.size());
+            offers.forEach(offer -> offer.encodeFields(out));
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.composites().execute(this);
+        }
+    }
+
     /** Requires a key to have the given version. Version 0 requires it to be absent. */
     record Condition(String map, byte[] key, long version) {}
 
@@ -112,6 +146,8 @@ public sealed interface CompositeAction extends Action {
         Result execute(Idempotent action);
 
         Result execute(Atomically action);
+
+        Result execute(OfferEach action);
 
         Result execute(RestoreAction.MergeProducers action);
     }

@@ -17,7 +17,7 @@ public sealed interface DeliveryAction extends Action {
     int MAX_REASON = 200;
 
     /** Maximum total number of conditions and steps in a {@link CompositeAction.Atomically} [Q19]. */
-    int MAX_STEPS = 1_000;
+    int MAX_STEPS = 10_000;
 
     /**
      * An action on one delivery. Returns {@link Result.Flag}: false, with no effect, if the lease is no longer valid
@@ -32,14 +32,86 @@ public sealed interface DeliveryAction extends Action {
         }
     }
 
+    /** An action that leases elements. Returns {@link Result.Received}; a retry gets the deliveries that are still valid [Q9]. */
+    sealed interface Leasing extends DeliveryAction {
+        String queue();
+
+        long leaseNanos();
+    }
+
+    /** Leases those of the elements that are ready [Q40]. */
+    record ReceiveChosen(String queue, List<Long> sequences, long leaseNanos) implements Leasing {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RECEIVE_CHOSEN;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return state.isDeadLetterQueue(queue)
+                    ? Footprint.NONE
+                    : Footprint.NONE.adding(queue, Kind.LEASE, sequences.size());
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(sequences.size());
+            sequences.forEach(out::varint);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
+        }
+    }
+
+    /** Leases up to {@code max} elements that follow valid deliveries in their ordering keys [Q41]. */
+    record ReceiveFollowing(String queue, List<DeliveryRef> held, int max, long leaseNanos) implements Leasing {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RECEIVE_FOLLOWING;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE.adding(queue, Kind.LEASE, max);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(held.size());
+            held.forEach(delivery -> delivery.encode(out));
+            out.varint(max);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
+        }
+    }
+
     /**
-     * Leases ready elements, lowest sequence first [Q3]. Returns {@link Result.Received}, which is empty if none is
+     * Leases ready elements in delivery order [Q3]. Returns {@link Result.Received}, which is empty if none is
      * ready.
      *
      * @param max maximum number of elements, at least 1
      * @param leaseNanos from 1 to {@link #MAX_LEASE_NANOS}
      */
-    record Receive(String queue, int max, long leaseNanos) implements DeliveryAction {
+    record Receive(String queue, int max, long leaseNanos) implements Leasing {
         /** Whether the arguments are in range. */
         public boolean isValid() {
             return max > 0 && leaseNanos > 0 && leaseNanos <= MAX_LEASE_NANOS;
@@ -307,6 +379,10 @@ public sealed interface DeliveryAction extends Action {
     /** Implemented by the state machine. */
     interface Handler {
         Result execute(Receive action);
+
+        Result execute(ReceiveChosen action);
+
+        Result execute(ReceiveFollowing action);
 
         Result execute(Ack action);
 

@@ -85,6 +85,9 @@ public sealed interface Result {
      */
     record Offered(Verdict verdict, long sequence) implements Result {}
 
+    /** The result of {@link CompositeAction.OfferEach}: one for each offer, or none if they do not fit. */
+    record OfferedEach(List<Offered> offers) implements Result {}
+
     /**
      * The result of {@link LockAction.Acquire}.
      *
@@ -188,7 +191,9 @@ public sealed interface Result {
         /** There are too many producers [Q18]. */
         TOO_MANY(9),
         /** The element does not exist, or its state or its destination does not allow the action. */
-        WRONG_STATE(10);
+        WRONG_STATE(10),
+        /** A durable subscription has no room for a publication [Q36]. */
+        SUBSCRIPTION_FULL(11);
 
         private final int code;
 

@@ -14,6 +14,7 @@ public final class ResultCodec {
     private static final int REDRIVEN = 10;
     private static final int OFFERED = 11;
     private static final int LOCKED = 12;
+    private static final int OFFERED_EACH = 13;
 
     private ResultCodec() {}
 
@@ -57,8 +58,11 @@ public final class ResultCodec {
             out.varint(step.position());
         } else if (result instanceof Result.Offered offered) {
             out.u8(OFFERED);
-            out.u8(offered.verdict().code());
-            out.varint(offered.sequence());
+            writeOffered(out, offered);
+        } else if (result instanceof Result.OfferedEach each) {
+            out.u8(OFFERED_EACH);
+            out.varint(each.offers().size());
+            each.offers().forEach(offered -> writeOffered(out, offered));
         } else if (result instanceof Result.Locked locked) {
             out.u8(LOCKED);
             out.varint(locked.token());
@@ -87,11 +91,21 @@ public final class ResultCodec {
             case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());
             case COUNT -> new Result.Count(in.varint());
             case STEP -> new Result.Step(verdict(in), in.integer());
-            case OFFERED -> new Result.Offered(verdict(in), in.varint());
+            case OFFERED -> offered(in);
+            case OFFERED_EACH -> new Result.OfferedEach(in.list(in.integer(), ResultCodec::offered));
             case LOCKED -> new Result.Locked(in.varint(), in.varint());
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };
+    }
+
+    private static void writeOffered(ByteWriter out, Result.Offered offered) {
+        out.u8(offered.verdict().code());
+        out.varint(offered.sequence());
+    }
+
+    private static Result.Offered offered(ByteReader in) {
+        return new Result.Offered(verdict(in), in.varint());
     }
 
     private static Result received(ByteReader in) {

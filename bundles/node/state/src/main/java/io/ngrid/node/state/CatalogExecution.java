@@ -254,4 +254,14 @@ final class CatalogExecution implements CatalogAction.Handler {
     private Result mapCreated(int keyLevel) {
         return level == FeatureLevel.FIRST ? new Result.Done() : new Result.MapCreated(keyLevel);
     }
+
+    @Override
+    public Result execute(CatalogAction.CreateTemporary action) {
+        throw new UnsupportedOperationException("TODO");
+    }
+
+    @Override
+    public Result execute(CatalogAction.RenewTemporary action) {
+        throw new UnsupportedOperationException("TODO");
+    }
 }

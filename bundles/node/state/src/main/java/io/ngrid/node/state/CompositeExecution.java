@@ -182,4 +182,9 @@ final class CompositeExecution implements CompositeAction.Handler {
     private static String describe(String target) {
         return target.isEmpty() ? "an atomic step" : "queue " + RejectionMessages.truncate(target);
     }
+
+    @Override
+    public Result execute(CompositeAction.OfferEach action) {
+        throw new UnsupportedOperationException("TODO");
+    }
 }

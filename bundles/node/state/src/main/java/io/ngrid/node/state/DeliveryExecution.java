@@ -363,4 +363,14 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         execution.transitions(queue.created(), end, Transition.EXPIRED.code);
         return (int) (end - first);
     }
+
+    @Override
+    public Result execute(DeliveryAction.ReceiveChosen action) {
+        throw new UnsupportedOperationException("TODO");
+    }
+
+    @Override
+    public Result execute(DeliveryAction.ReceiveFollowing action) {
+        throw new UnsupportedOperationException("TODO");
+    }
 }

@@ -473,7 +473,7 @@ final class Execution implements Action.Executor {
      */
     private @Nullable Outcome deduplicate(SessionState session, long sequence, Action action) {
         Outcome outcome = session.deduplicate(sequence);
-        if (!(action instanceof DeliveryAction.Receive receive) || !(outcome instanceof Outcome.Executed executed)) {
+        if (!(action instanceof DeliveryAction.Leasing receive) || !(outcome instanceof Outcome.Executed executed)) {
             return outcome;
         }
         if (executed.result() instanceof Result.Received received) {

@@ -1,0 +1,170 @@
+package io.ngrid.api;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the publications that enter a subscription. A publication matches if it has every header that the filter names, each with one of
+ * the listed values. Names and values are compared exactly. Immutable.
+ *
+ * <p>The text form is {@code region=eu|us, type=order}, or {@code all}. Spaces around names and values are ignored, and a backslash makes the
+ * next character literal.
+ *
+ * @since 1.5
+ */
+public final class HeaderFilter {
+    /** The maximum total length of the names and values, counting one more character for each. */
+    public static final int MAX_LENGTH = 8_192;
+
+    /** Matches every publication. */
+    public static final HeaderFilter ALL = new HeaderFilter(Collections.emptySortedMap());
+
+    private static final String ALL_TEXT = "all";
+
+    private final SortedMap<String, SortedSet<String>> allowed;
+
+    private HeaderFilter(SortedMap<String, SortedSet<String>> allowed) {
+        this.allowed = allowed;
+    }
+
+    /**
+     * Reads the text form.
+     *
+     * @param text such as {@code region=eu|us, type=order}
+     * @return the filter
+     * @throws ConfigurationException if the text is malformed or names a header twice, or see {@link #with}
+     */
+    public static HeaderFilter parse(String text) {
+        HeaderFilter filter = ALL;
+        for (String condition : text.trim().equals(ALL_TEXT) ? List.<String>of() : split(text, ',')) {
+            List<String> sides = split(condition, '=');
+            if (sides.size() != 2 || filter.allowed.containsKey(unescape(sides.get(0)))) {
+                throw new ConfigurationException(
+                        "filter '" + Printable.value(text) + "' is not allowed: name each header"
+                                + " once, as in region=eu|us, type=order, and put a backslash before a literal , = or |");
+            }
+            filter = filter.with(
+                    unescape(sides.get(0)),
+                    split(sides.get(1), '|').stream()
+                            .map(HeaderFilter::unescape)
+                            .toArray(String[]::new));
+        }
+        return filter;
+    }
+
+    /**
+     * Adds or replaces the condition on one header.
+     *
+     * @param header the name of the header; not empty
+     * @param values its allowed values; at least one
+     * @return the changed filter
+     * @throws ConfigurationException if the filter would name more than {@value OfferOptions#MAX_HEADERS} headers, or be longer than
+     *     {@value #MAX_LENGTH} characters
+     */
+    public HeaderFilter with(String header, String... values) {
+        SortedMap<String, SortedSet<String>> more = new TreeMap<>(allowed);
+        more.put(header, new TreeSet<>(List.of(values)));
+        StringBuilder all = new StringBuilder();
+        more.forEach((name, texts) ->
+                all.append(name).append(' ').append(String.join(" ", texts)).append(' '));
+        if (header.isEmpty()
+                || values.length == 0
+                || more.size() > OfferOptions.MAX_HEADERS
+                || all.length() > MAX_LENGTH
+                || all.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw new ConfigurationException("the condition on header '" + Printable.value(header)
+                    + "' is not allowed: a filter can have "
+                    + OfferOptions.MAX_HEADERS + " named headers, each with at least one value, and " + MAX_LENGTH
+                    + " characters of well-formed text in total");
+        }
+        return new HeaderFilter(more);
+    }
+
+    /**
+     * Returns whether a publication matches.
+     *
+     * @param headers its headers
+     * @return {@code true} if all conditions hold
+     */
+    public boolean matches(Map<String, String> headers) {
+        for (Map.Entry<String, SortedSet<String>> condition : allowed.entrySet()) {
+            String value = headers.get(condition.getKey());
+            if (value == null || !condition.getValue().contains(value)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Splits at each separator that is not escaped, and keeps the backslashes. */
+    private static List<String> split(String text, char separator) {
+        List<String> parts = new ArrayList<>();
+        int start = 0;
+        for (int i = 0; i < text.length(); i += text.charAt(i) == '\\' ? 2 : 1) {
+            if (text.charAt(i) == separator) {
+                parts.add(text.substring(start, i));
+                start = i + 1;
+            }
+        }
+        parts.add(text.substring(start));
+        return parts;
+    }
+
+    private static String unescape(String text) {
+        StringBuilder out = new StringBuilder();
+        int end = 0;
+        for (int i = 0; i < text.length(); i++) {
+            boolean escaped = text.charAt(i) == '\\';
+            if (escaped && ++i == text.length()) {
+                throw new ConfigurationException("a filter cannot end with a single backslash");
+            }
+            char next = text.charAt(i);
+            if (escaped || next > ' ' || end > 0) {
+                out.append(next);
+            }
+            end = escaped || next > ' ' ? out.length() : end;
+        }
+        return out.substring(0, end);
+    }
+
+    private static String escape(String text) {
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            boolean trimmed = next <= ' ' && (i == 0 || i == text.length() - 1);
+            out.append(trimmed || "\\,=|".indexOf(next) >= 0 ? "\\" : "").append(next);
+        }
+        return out.toString();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof HeaderFilter that && allowed.equals(that.allowed);
+    }
+
+    @Override
+    public int hashCode() {
+        return allowed.hashCode();
+    }
+
+    /** Returns the text form, with headers and values in alphabetical order. */
+    @Override
+    public String toString() {
+        return allowed.isEmpty()
+                ? ALL_TEXT
+                : allowed.entrySet().stream()
+                        .map(condition -> escape(condition.getKey()) + "="
+                                + condition.getValue().stream()
+                                        .map(HeaderFilter::escape)
+                                        .collect(Collectors.joining("|")))
+                        .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,52 @@
+package io.ngrid.api;
+
+import java.time.Duration;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * The ownership of a queue that is deleted, with its elements, when it is closed or when its owner has not renewed it for {@link #LEASE}.
+ * NGrid renews it in the background. Any node can open the queue by its name, for example to send a reply.
+ *
+ * <p>The queue is replicated and survives a change of leader. It has no dead-letter queue or MBean, and is not part of backups. In OSGi, it
+ * survives a restart or upgrade of the node, and is closed when the bundle that created it stops. In plain Java, it is closed with its node.
+ *
+ * @param <E> the type of the elements
+ * @since 1.5
+ */
+@ProviderType
+public interface TemporaryQueue<E> extends AutoCloseable {
+    /** How long the queue outlives an owner that has died. */
+    Duration LEASE = Duration.ofSeconds(30);
+
+    /** The default limit on the total size of the elements. */
+    long DEFAULT_CAPACITY_BYTES = 16 << 20;
+
+    /**
+     * Returns the queue. Its name starts with {@code temporary:}, and is never used again.
+     *
+     * @return the queue
+     */
+    DistributedQueue<E> queue();
+
+    /**
+     * Returns whether the queue still exists, as far as this node knows.
+     *
+     * @return {@code false} if it was closed or deleted, or its lease has expired
+     */
+    boolean isOpen();
+
+    /**
+     * Adds a callback for elements that the owner will not get: the queue has dropped some at its limit, or it no longer exists although it
+     * was not closed. The callback runs on its own thread, and one call can stand for many elements. It runs immediately if that has already
+     * happened.
+     *
+     * @param callback can ask {@link #isOpen} to distinguish the two cases
+     */
+    void onMissed(Runnable callback);
+
+    /**
+     * Deletes the queue. If the cluster is unavailable, the queue is deleted when its lease expires. Closing it again has no effect.
+     */
+    @Override
+    void close();
+}
