@@ -19,7 +19,7 @@ public final class OptionActions {
     private OptionActions() {}
 
     public static QueueAction.OfferWith offer(String queue, byte[] payload, OfferOptions options) {
-        byte[] body = Envelope.wrap(payload, options.orderingKey().orElse(null), options.headers());
+        byte[] body = Envelope.wrap(payload, options);
         if (body.length > Action.MAX_BYTES) {
             throw new IllegalArgumentException("an element of " + body.length
                     + " bytes with its ordering key and headers: one operation is limited to " + Action.MAX_BYTES

@@ -1,8 +1,10 @@
 package io.ngrid.node.command;
 
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Settings;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -16,7 +18,7 @@ public sealed interface CatalogAction extends Action {
     record CreateQueue(QueueSettings settings) implements CatalogAction {
         @Override
         public int level() {
-            return Math.max(opcode().level, Settings.QUEUE.level(settings));
+            return Math.max(opcode().level, levelOf(settings));
         }
 
         @Override
@@ -90,7 +92,7 @@ public sealed interface CatalogAction extends Action {
     record DefineQueue(QueueSettings settings, boolean exists) implements CatalogAction {
         @Override
         public int level() {
-            return Math.max(opcode().level, Settings.QUEUE.level(settings));
+            return Math.max(opcode().level, levelOf(settings));
         }
 
         @Override
@@ -287,6 +289,12 @@ public sealed interface CatalogAction extends Action {
         public Result execute(Executor executor) {
             return executor.catalog().execute(this);
         }
+    }
+
+    private static int levelOf(QueueSettings settings) {
+        return Names.isTopic(settings.name()) || Names.isTemporary(settings.name())
+                ? FeatureLevel.TOPICS
+                : Settings.QUEUE.level(settings);
     }
 
     /** Implemented by the state machine. */

@@ -82,7 +82,8 @@ public sealed interface CompositeAction extends Action {
 
         @Override
         public int level() {
-            int own = conditions.size() + steps.size() > SMALL_STEP ? FeatureLevel.LARGE_STEPS : opcode().level;
+            int own =
+                    Math.max(conditions.size(), steps.size()) > SMALL_STEP ? FeatureLevel.LARGE_STEPS : opcode().level;
             return steps.stream().mapToInt(Action::level).reduce(own, Math::max);
         }
 

@@ -1,5 +1,8 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -8,25 +11,58 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordering key and headers of an element, stored in front of its payload [Q25]. They therefore follow the body to disk, dead letters, snapshots and backups, and an element without them costs nothing.
+ * The ordering key, priority, time to live and headers of an element, stored in front of its payload [Q25]. They therefore follow the body to disk, dead letters, snapshots and backups, and an element without them costs nothing.
  *
- * <p>A wrapped body is a 16-byte magic number, an optional key, a count of headers, their names and values, and the payload. A payload that itself starts with the magic number is always wrapped, so that it cannot imitate headers.
+ * <p>A wrapped body is a 16-byte magic number, a byte of flags, the key, priority and time to live that they announce, a count of headers, their names and values, and the payload. A payload that itself starts with the magic number is always wrapped, so that it cannot imitate headers.
  *
+ * @param ttlNanos its own time to live, or 0
  * @param payloadOffset where the payload starts in the body
  */
-public record Envelope(@Nullable String orderingKey, Map<String, String> headers, int payloadOffset) {
+public record Envelope(
+        @Nullable String orderingKey, Map<String, String> headers, int priority, long ttlNanos, int payloadOffset) {
     /** The envelope of a body that is not wrapped. */
-    public static final Envelope NONE = new Envelope(null, Collections.emptyMap(), 0);
+    public static final Envelope NONE = new Envelope(null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, 0);
 
     /** Random bytes, except that the first cannot start UTF-8 text. */
     private static final byte[] MAGIC = HexFormat.of().parseHex("f84e9c1d6b27e3a5508fd2c47a39b60e");
 
+    private static final int HAS_KEY = 1;
+    private static final int HAS_PRIORITY = 2;
+    private static final int HAS_TTL = 4;
+
+    /** The body of an element with the options that are stored in it. */
+    public static byte[] wrap(byte[] payload, OfferOptions options) {
+        return wrap(
+                payload,
+                options.orderingKey().orElse(null),
+                options.headers(),
+                options.priority(),
+                options.timeToLive().map(Duration::toNanos).orElse(0L));
+    }
+
     public static byte[] wrap(byte[] payload, @Nullable String orderingKey, Map<String, String> headers) {
-        if (orderingKey == null && headers.isEmpty() && !hasMagic(Slice.of(payload))) {
+        return wrap(payload, orderingKey, headers, OfferOptions.DEFAULT_PRIORITY, 0);
+    }
+
+    private static byte[] wrap(
+            byte[] payload, @Nullable String orderingKey, Map<String, String> headers, int priority, long ttlNanos) {
+        int flags = (orderingKey == null ? 0 : HAS_KEY)
+                | (priority == OfferOptions.DEFAULT_PRIORITY ? 0 : HAS_PRIORITY)
+                | (ttlNanos == 0 ? 0 : HAS_TTL);
+        if (flags == 0 && headers.isEmpty() && !hasMagic(Slice.of(payload))) {
             return payload;
         }
         byte[] fields = ByteWriter.encode(out -> {
-            out.optionalString(orderingKey);
+            out.u8(flags);
+            if (orderingKey != null) {
+                out.string(orderingKey);
+            }
+            if ((flags & HAS_PRIORITY) != 0) {
+                out.u8(priority);
+            }
+            if (ttlNanos != 0) {
+                out.varint(ttlNanos);
+            }
             out.varint(headers.size());
             headers.forEach((name, value) -> {
                 out.string(name);
@@ -56,13 +92,27 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
         try {
             ByteReader in = new ByteReader(body);
             in.uuid(); // the magic number
-            String orderingKey = in.optionalString();
+            int flags = in.u8();
+            String orderingKey = (flags & HAS_KEY) == 0 ? null : in.string();
+            int priority = (flags & HAS_PRIORITY) == 0 ? OfferOptions.DEFAULT_PRIORITY : in.u8();
+            long ttlNanos = (flags & HAS_TTL) == 0 ? 0 : in.varint();
+            if (flags > (HAS_KEY | HAS_PRIORITY | HAS_TTL)
+                    || priority > OfferOptions.MAX_PRIORITY
+                    || ttlNanos < 0
+                    || ttlNanos > RestoreAction.MAX_NANOS) {
+                return NONE;
+            }
             long count = in.varint();
             Map<String, String> headers = count > 0 ? new LinkedHashMap<>() : NONE.headers;
             for (long left = count; left > 0; left--) {
                 headers.put(in.string(), in.string());
             }
-            return new Envelope(orderingKey, Collections.unmodifiableMap(headers), body.length() - in.remaining());
+            return new Envelope(
+                    orderingKey,
+                    Collections.unmodifiableMap(headers),
+                    priority,
+                    ttlNanos,
+                    body.length() - in.remaining());
         } catch (IllegalArgumentException e) {
             return NONE;
         }
@@ -70,7 +120,16 @@ public record Envelope(@Nullable String orderingKey, Map<String, String> headers
 
     /** Whether a body may have an ordering key. Cheaper than parsing it. */
     static boolean announcesOrderingKey(Slice body) {
-        return hasMagic(body) && body.length() > MAGIC.length && (body.data()[body.from() + MAGIC.length] & 1) != 0;
+        return hasMagic(body)
+                && body.length() > MAGIC.length
+                && (body.data()[body.from() + MAGIC.length] & HAS_KEY) != 0;
+    }
+
+    /** The feature level that a body needs in addition to that of its action. Does not parse it. */
+    static int level(Slice body) {
+        boolean extended =
+                hasMagic(body) && body.length() > MAGIC.length && body.data()[body.from() + MAGIC.length] > HAS_KEY;
+        return extended ? FeatureLevel.PRIORITIES : FeatureLevel.FIRST;
     }
 
     /** The payload of a body; the same array if it is not wrapped. */

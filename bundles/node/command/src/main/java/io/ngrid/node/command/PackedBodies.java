@@ -32,7 +32,7 @@ public record PackedBodies(byte[] data, int[] bounds) {
         return Arrays.copyOfRange(data, bounds[position], bounds[position + 1]);
     }
 
-    long bytes() {
+    public long bytes() {
         return (long) bounds[bounds.length - 1] - bounds[0];
     }
 

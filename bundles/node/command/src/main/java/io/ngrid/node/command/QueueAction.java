@@ -177,7 +177,7 @@ public sealed interface QueueAction extends Action {
     /**
      * Appends one element with options. Returns {@link Result.Offered}.
      *
-     * @param element the payload, in an {@link Envelope} if it has an ordering key or headers
+     * @param element the payload, in an {@link Envelope} if it has options that are stored with it
      * @param dedupKey the digest of its deduplication key, if any [Q26]
      * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
@@ -193,6 +193,11 @@ public sealed interface QueueAction extends Action {
         @Override
         public long bytes() {
             return element.length();
+        }
+
+        @Override
+        public int level() {
+            return Math.max(opcode().level, Envelope.level(element));
         }
 
         @Override

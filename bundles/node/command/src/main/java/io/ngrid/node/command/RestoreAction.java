@@ -37,6 +37,13 @@ public sealed interface RestoreAction extends Action {
         }
 
         @Override
+        public int level() {
+            return elements.stream()
+                    .mapToInt(element -> Envelope.level(Slice.of(element.body())))
+                    .reduce(opcode().level, Math::max);
+        }
+
+        @Override
         public Footprint footprint(StateView state) {
             long letters = elements.stream()
                     .filter(element -> element.deadLetter() != null)

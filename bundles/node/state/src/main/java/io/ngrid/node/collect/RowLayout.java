@@ -6,30 +6,35 @@ import org.jspecify.annotations.Nullable;
 /** Converts the values of a {@link PackedMap} to and from rows of numbers and strings. */
 public interface RowLayout<V> {
     /** For numbers, with their sum as the aggregate. */
-    RowLayout<Long> NUMBERS = new RowLayout<>() {
-        @Override
-        public Aggregator<Long> aggregator() {
-            return Aggregator.sum(Long::longValue);
-        }
+    RowLayout<Long> NUMBERS = numbers(Aggregator.sum(Long::longValue));
 
-        @Override
-        public int fields() {
-            return 0;
-        }
+    /** For numbers that the aggregator maps to themselves. */
+    static RowLayout<Long> numbers(Aggregator<Long> aggregator) {
+        return new RowLayout<>() {
+            @Override
+            public Aggregator<Long> aggregator() {
+                return aggregator;
+            }
 
-        @Override
-        public void write(Long value, Writer row) {}
+            @Override
+            public int fields() {
+                return 0;
+            }
 
-        @Override
-        public Long read(long primary, long secondary, Reader row) {
-            return primary;
-        }
+            @Override
+            public void write(Long value, Writer row) {}
 
-        @Override
-        public long bytes(Long value) {
-            return value < 128 ? 0 : 24; // small numbers are shared
-        }
-    };
+            @Override
+            public Long read(long primary, long secondary, Reader row) {
+                return primary;
+            }
+
+            @Override
+            public long bytes(Long value) {
+                return value < 128 ? 0 : 24; // small numbers are shared
+            }
+        };
+    }
 
     /** Each row stores the two numbers of the aggregator, so that searches need not create values. */
     Aggregator<V> aggregator();

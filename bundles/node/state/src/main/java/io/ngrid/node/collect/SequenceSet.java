@@ -50,6 +50,12 @@ public record SequenceSet(PackedMap<Long> lengths) {
         return next == null ? Long.MAX_VALUE : next.key;
     }
 
+    /** The number of members below a sequence. */
+    public long countBelow(long sequence) {
+        Node<Long> run = lengths.floor(sequence);
+        return run == null ? 0 : lengths.sumBelow(run.key) + Math.min(run.value, sequence - run.key);
+    }
+
     /** The sequence at a zero-based position; {@link Long#MAX_VALUE} if there are too few. */
     public long at(long position) {
         if (position >= count()) {

@@ -1,16 +1,21 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
+import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +37,7 @@ final class CatalogExecution implements CatalogAction.Handler {
     public Result execute(CatalogAction.CreateQueue action) {
         QueueSettings requested = action.settings();
         return execution.tombstones().queues().containsKey(requested.name())
-                ? Execution.rejected(Reason.DELETED, RejectionMessages.deleted("queue", requested.name()))
+                ? Execution.rejected(Reason.DELETED, RejectionMessages.deletedQueue(requested.name()))
                 : create(requested);
     }
 
@@ -53,7 +58,9 @@ final class CatalogExecution implements CatalogAction.Handler {
         boolean isNew = execution.queue(requested.name()) == null;
         Result result = create(requested);
         // Below that level, even a rejected creation removes the tombstone [U1].
-        if (isNew && (result instanceof Result.Done || level < FeatureLevel.CONTINUED_SEQUENCES)) {
+        if (isNew
+                && !Names.isTemporary(requested.name())
+                && (result instanceof Result.Done || level < FeatureLevel.CONTINUED_SEQUENCES)) {
             execution.store(execution.tombstones().withoutQueue(requested.name(), index));
         }
         return result;
@@ -71,29 +78,167 @@ final class CatalogExecution implements CatalogAction.Handler {
         return create(requested);
     }
 
+    @Override
+    public Result execute(CatalogAction.CreateTemporary action) {
+        QueueSettings requested = action.settings();
+        if (!Names.isTemporary(requested.name())
+                || execution.queue(requested.name()) != null
+                || !isBoundedTemporary(requested)
+                || !isLease(action.leaseNanos())) {
+            return Execution.invalid("a temporary queue with the settings " + requested + " and a lease of "
+                    + action.leaseNanos() + " ns");
+        }
+        Result rejection = checkTopic(null, requested);
+        if (rejection != null) {
+            return rejection;
+        }
+        execution.store(null, QueueState.create(index, requested, 1).ownedUntil(leaseEnd(action.leaseNanos())));
+        shareClasses(requested);
+        return new Result.Done();
+    }
+
+    private static boolean isBoundedTemporary(QueueSettings settings) {
+        return settings.capacity() < Long.MAX_VALUE
+                && settings.deliveries().capacityBytes() != null
+                && settings.deliveries().deadLetters() == null
+                && (settings.deliveries().topic() == null || settings.fullPolicy() == FullPolicy.DROP_OLDEST);
+    }
+
+    @Override
+    public Result execute(CatalogAction.RenewTemporary action) {
+        if (!isLease(action.leaseNanos())) {
+            return Execution.invalid("a lease of " + action.leaseNanos() + " ns");
+        }
+        long renewed = 0;
+        for (String name : action.queues()) {
+            QueueState queue = execution.queue(name);
+            if (queue != null && queue.isTemporary()) {
+                execution.store(
+                        queue, queue.ownedUntil(Math.max(queue.ownerDeadline(), leaseEnd(action.leaseNanos()))));
+                renewed++;
+            }
+        }
+        return new Result.Count(renewed);
+    }
+
+    private static boolean isLease(long nanos) {
+        return nanos > 0 && nanos <= DeliveryAction.MAX_LEASE_NANOS;
+    }
+
+    private long leaseEnd(long nanos) {
+        return Deadlines.roundUp(execution.now() + nanos);
+    }
+
+    /** The topic that a queue is or subscribes to, if it exists, and all subscriptions of that topic [Q36]. */
+    private List<QueueState> topicAndSubscriptions(QueueSettings member) {
+        String subscribed = member.deliveries().topic();
+        String name = subscribed == null ? member.name() : Names.ofTopic(subscribed);
+        List<QueueState> all = execution.subscriptions(name);
+        QueueState topic = Names.isTopic(name) ? execution.queue(name) : null;
+        if (topic != null) {
+            all.add(0, topic);
+        }
+        return all;
+    }
+
+    /** Returns why a topic or subscription cannot have the given settings, or null. */
+    private @Nullable Result checkTopic(@Nullable QueueState existing, QueueSettings settings) {
+        if (Names.isTopic(settings.name())
+                && !Topics.asQueue(Topics.fromQueue(settings)).equals(settings)) {
+            return Execution.rejected(
+                    Reason.NOT_ALLOWED,
+                    "a topic has only the settings codec, classes and dedup.window; give the others to its subscriptions");
+        }
+        String topic = settings.deliveries().topic();
+        if (topic != null
+                && (existing == null
+                        || !topic.equals(existing.settings().deliveries().topic()))
+                && execution.subscriptions(Names.ofTopic(topic)).size() >= DistributedTopic.MAX_SUBSCRIPTIONS) {
+            return Execution.rejected(
+                    Reason.STORAGE_FULL,
+                    "topic " + topic + " has " + DistributedTopic.MAX_SUBSCRIPTIONS
+                            + " subscriptions, which is the limit. Delete or close one");
+        }
+        for (QueueState other : topicAndSubscriptions(settings)) {
+            if (!other.settings().name().equals(settings.name())) {
+                String difference = SettingsCompatibility.codecDifference(other.settings(), settings);
+                return difference == null
+                        ? null
+                        : Execution.rejected(
+                                Reason.OTHER_SETTINGS,
+                                "a topic and its subscriptions must have the same codec and classes: " + difference);
+            }
+        }
+        return null;
+    }
+
+    /** Gives a topic and all its subscriptions the longest of their class lists. */
+    private void shareClasses(QueueSettings member) {
+        List<QueueState> all = topicAndSubscriptions(member);
+        List<String> longest =
+                all.stream().map(each -> each.settings().classes()).reduce(List.of(), SettingsCompatibility::longer);
+        for (QueueState each : all) {
+            if (each.settings().classes().size() < longest.size()) {
+                store(each, each.settings().withClasses(longest));
+            }
+        }
+    }
+
+    /** Changes the settings of a queue that is not a dead-letter queue, unless its topic prevents that. */
+    private Result update(QueueState existing, QueueSettings settings) {
+        Result rejection = checkTopic(existing, settings);
+        if (rejection != null) {
+            return rejection;
+        }
+        store(existing, settings);
+        shareClasses(settings);
+        return new Result.Done();
+    }
+
+    /** Only its owner determines the settings of a temporary queue, but anyone may append classes. */
+    private Result openTemporary(@Nullable QueueState existing, QueueSettings requested) {
+        if (existing == null) {
+            return Execution.unknownQueue(requested.name());
+        }
+        QueueSettings settings = existing.settings();
+        String difference = SettingsCompatibility.codecDifference(settings, requested);
+        return difference != null
+                ? Execution.rejected(Reason.OTHER_SETTINGS, difference)
+                : update(
+                        existing,
+                        settings.withClasses(SettingsCompatibility.longer(settings.classes(), requested.classes())));
+    }
+
     private Result create(QueueSettings requested) {
         QueueState existing = execution.queue(requested.name());
+        if (Names.isTemporary(requested.name())) {
+            return openTemporary(existing, requested);
+        }
         String conflict = deadLetterConflict(existing, requested);
         if (conflict != null) {
             return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
         }
         if (existing == null) {
+            Result rejection = checkTopic(null, requested);
+            if (rejection != null) {
+                return rejection;
+            }
             QueueState created =
                     QueueState.create(index, requested, execution.tombstones().firstSequence(requested.name()));
             execution.store(null, created);
-            if (level >= FeatureLevel.DELIVERIES) {
+            if (level >= FeatureLevel.DELIVERIES && !created.isTopic()) {
                 createDeadLetterQueue(created);
             }
+            shareClasses(requested);
             return new Result.Done();
         }
         String difference = SettingsCompatibility.difference(existing.settings(), requested);
         if (difference != null) {
             return Execution.rejected(Reason.OTHER_SETTINGS, difference);
         }
-        if (existing.origin() == null) {
-            store(existing, SettingsCompatibility.merge(existing.settings(), requested));
-        }
-        return new Result.Done();
+        return existing.origin() == null
+                ? update(existing, SettingsCompatibility.merge(existing.settings(), requested))
+                : new Result.Done();
     }
 
     /** Returns the reason why a queue cannot have the requested dead-letter queue, or null if it can [Q13]. */
@@ -154,6 +299,11 @@ final class CatalogExecution implements CatalogAction.Handler {
                     "queue " + requested.name() + " inherits the settings of queue " + existing.origin()
                             + ": change that queue instead");
         }
+        if (existing.isTemporary()) {
+            return Execution.rejected(
+                    Reason.NOT_ALLOWED,
+                    "queue " + requested.name() + " is temporary, so its settings cannot be changed");
+        }
         String conflict = deadLetterConflict(existing, requested);
         if (conflict == null) {
             conflict = SettingsCompatibility.changeConflict(existing.settings(), requested, existing.totalSize());
@@ -166,9 +316,11 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (conflict != null) {
             return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
         }
-        execution.store(execution.tombstones().changed(index));
-        store(existing, requested);
-        return new Result.Done();
+        Result result = update(existing, requested);
+        if (result instanceof Result.Done) {
+            execution.store(execution.tombstones().changed(index));
+        }
+        return result;
     }
 
     private Result change(MapSettings requested) {
@@ -197,6 +349,18 @@ final class CatalogExecution implements CatalogAction.Handler {
                     "queue " + delete.queue() + " is the dead-letter queue of " + queue.origin()
                             + " and is deleted only with it");
         }
+        List<QueueState> subscriptions = execution.subscriptions(delete.queue());
+        for (QueueState each : subscriptions) {
+            if (!each.isTemporary() && !delete.force()) {
+                return Execution.rejected(
+                        Reason.NOT_EMPTY,
+                        RejectionMessages.subject(delete.queue()) + " has the durable subscription "
+                                + each.settings().name()
+                                + ": delete its subscriptions first, or force the deletion to discard them with their elements");
+            }
+        }
+        subscriptions.forEach(
+                each -> execute(new CatalogAction.DeleteQueue(each.settings().name(), "", true)));
         QueueState own = queue.deadLetters() == null ? null : execution.deadLetters(queue);
         QueueState named = execution.queue(delete.deadLetters());
 
@@ -215,7 +379,9 @@ final class CatalogExecution implements CatalogAction.Handler {
             }
         }
         long tail = level < FeatureLevel.CONTINUED_SEQUENCES ? 1 : queue.tail();
-        execution.store(execution.tombstones().withQueue(delete.queue(), index, tail));
+        if (!queue.isTemporary()) {
+            execution.store(execution.tombstones().withQueue(delete.queue(), index, tail));
+        }
         // no tombstones for the others: recreating a queue recreates its dead-letter queue
         all.forEach(execution::delete);
         return new Result.Done();
@@ -253,15 +419,5 @@ final class CatalogExecution implements CatalogAction.Handler {
     /** At the first feature level, the result must match that of the oldest release [U1]. */
     private Result mapCreated(int keyLevel) {
         return level == FeatureLevel.FIRST ? new Result.Done() : new Result.MapCreated(keyLevel);
-    }
-
-    @Override
-    public Result execute(CatalogAction.CreateTemporary action) {
-        throw new UnsupportedOperationException("TODO");
-    }
-
-    @Override
-    public Result execute(CatalogAction.RenewTemporary action) {
-        throw new UnsupportedOperationException("TODO");
     }
 }

@@ -15,6 +15,7 @@ import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.session.Producers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,21 @@ final class CompositeExecution implements CompositeAction.Handler {
             return failure;
         }
         return new Result.Step(Verdict.DONE, 0);
+    }
+
+    @Override
+    public Result execute(CompositeAction.OfferEach action) {
+        Execution.Savepoint before = execution.savepoint();
+        List<Result.Offered> results = new ArrayList<>();
+        for (QueueAction.OfferWith offer : action.offers()) {
+            Result result = offer.execute(execution);
+            if (!(result instanceof Result.Offered offered) || offered.verdict() == Verdict.FULL) {
+                execution.rollBack(before);
+                return result instanceof Result.Failed ? result : new Result.OfferedEach(List.of());
+            }
+            results.add(offered);
+        }
+        return new Result.OfferedEach(results);
     }
 
     /** Executes the selected steps in order, up to the first that fails. */
@@ -181,10 +197,5 @@ final class CompositeExecution implements CompositeAction.Handler {
 
     private static String describe(String target) {
         return target.isEmpty() ? "an atomic step" : "queue " + RejectionMessages.truncate(target);
-    }
-
-    @Override
-    public Result execute(CompositeAction.OfferEach action) {
-        throw new UnsupportedOperationException("TODO");
     }
 }

@@ -5,6 +5,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
@@ -24,6 +25,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     // These reasons are stored in dead letters, so all releases must use the same text.
     private static final String LEASE_ENDED = "its lease ended, and nobody had acknowledged it";
     private static final String RETRY_EXPIRED = "element.ttl expired before the next attempt";
+    private static final String OWN_TTL_EXPIRED = "its time to live expired before the next attempt";
 
     private static final Result DONE = new Result.Flag(true);
     private static final Result STALE = new Result.Flag(false);
@@ -32,7 +34,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private enum Transition {
         READY(1),
         EXPIRED(2),
-        DEAD(3);
+        DEAD(3),
+        /** The whole queue. */
+        DELETED(4);
 
         private final int code;
 
@@ -55,48 +59,21 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     @Override
     public Result execute(DeliveryAction.Receive action) {
-        QueueState queue = execution.queue(action.queue());
-        if (queue == null) {
-            return Execution.unknownQueue(action.queue());
-        }
-        if (!action.isValid()) {
-            return Execution.invalid("a receive of " + action.max() + " elements for " + action.leaseNanos() + " ns");
-        }
-        List<Long> sequences = new ArrayList<>();
-        List<Long> attempts = new ArrayList<>();
-        int redelivered = 0;
-        QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
-        long receipt = queue.totals().receipts() + 1;
-        long end = execution.expiry().leaseDeadline(Deadlines.roundUp(now + action.leaseNanos()));
-        long next = queue.isBlocked() ? Long.MAX_VALUE : queue.readyFrom(0);
-        while (next != Long.MAX_VALUE && sequences.size() < Math.min(action.max(), MAX_RECEIVE)) {
-            DeliveryRecord before = after.record(next);
-            boolean alone = isDeliveredAlone(queue, before);
-            if (alone && !sequences.isEmpty()) {
-                break;
-            }
-            DeliveryRecord record = DeliveryRecord.inFlight(before, receipt, end, execution.caller());
-            after = after.taken(next, record);
-            sequences.add(next);
-            attempts.add((long) record.attempts());
-            redelivered += record.attempts() > 1 ? 1 : 0;
-            next = alone ? Long.MAX_VALUE : after.readyFrom(next);
-        }
-        if (sequences.isEmpty()) {
-            return Result.Received.NOTHING;
-        }
-        after = action.max() == 1 ? after : after.editing(null);
-        execution.store(queue, after.received(redelivered));
-        return new Result.Received(queue.created(), receipt, sequences, attempts);
+        return receives().execute(action);
     }
 
-    /**
-     * An element that may be crashing its consumer is delivered alone, so that it does not use up the attempts of
-     * others [Q10].
-     */
-    private static boolean isDeliveredAlone(QueueState queue, @Nullable DeliveryRecord before) {
-        int limit = queue.maxDeliveries();
-        return limit > 0 && before != null && before.attempts() > 0 && 2L * before.attempts() >= limit;
+    @Override
+    public Result execute(DeliveryAction.ReceiveChosen action) {
+        return receives().execute(action);
+    }
+
+    @Override
+    public Result execute(DeliveryAction.ReceiveFollowing action) {
+        return receives().execute(action);
+    }
+
+    private Receives receives() {
+        return new Receives(execution, this, now);
     }
 
     /** The result for a retried receive: those of the original deliveries that are still valid [Q9]. */
@@ -119,7 +96,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                 : new Result.Received(received.queue(), received.receipt(), sequences, attempts);
     }
 
-    private @Nullable DeliveryRecord validLease(QueueState queue, long created, long sequence, long receipt) {
+    @Nullable
+    DeliveryRecord validLease(QueueState queue, long created, long sequence, long receipt) {
         DeliveryRecord record = queue.created() == created ? queue.record(sequence) : null;
         boolean valid = record != null
                 && record.status() == Status.IN_FLIGHT
@@ -178,7 +156,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (queue == null) {
             return STALE;
         }
-        if (queue.deadLetters() == null) {
+        if (queue.origin() != null) {
             endAttempt(queue, id.sequence(), lease(queue, id), true, 0, "");
         } else {
             deadLetter(queue, id.sequence(), lease(queue, id), action.reason());
@@ -197,9 +175,13 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     private Transition endAttempt(
-            QueueState queue, long sequence, DeliveryRecord record, boolean counted, long delay, String reason) {
+            QueueState leased, long sequence, DeliveryRecord record, boolean counted, long delay, String reason) {
+        QueueState queue = leased.withoutFollowers(sequence, record);
+        if (queue.held().inFlight() < leased.held().inFlight()) {
+            execution.store(leased, queue);
+        }
         int attempts = counted ? record.attempts() : record.attempts() - 1;
-        if (counted && queue.deadLettersAfter(attempts) != null) {
+        if (counted && queue.maxDeliveries() > 0 && attempts >= queue.maxDeliveries()) {
             deadLetter(queue, sequence, record, reason);
             return Transition.DEAD;
         }
@@ -210,32 +192,35 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay, String reason) {
         if (isExpired(queue, sequence, record)) {
             if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.status() == Status.RETURNED)) {
+                String expired = record.options().expires() <= now ? OWN_TTL_EXPIRED : RETRY_EXPIRED;
                 deadLetter(
-                        queue,
-                        sequence,
-                        record.ready(attempts),
-                        reason.isEmpty() ? RETRY_EXPIRED : RETRY_EXPIRED + ": " + reason);
+                        queue, sequence, record.ready(attempts), reason.isEmpty() ? expired : expired + ": " + reason);
                 return Transition.DEAD;
             }
             execution.release(queue, sequence, sequence);
             execution.store(queue, queue.expiredHeld(sequence));
             return Transition.EXPIRED;
         }
-        QueueState after = delay > 0
-                ? queue.withHeld(sequence, record.returned(attempts, Deadlines.roundUp(now + delay)))
-                : queue.ready(sequence, record.ready(attempts));
+        QueueState after = queue.requeued(
+                sequence,
+                delay > 0 ? record.returned(attempts, Deadlines.roundUp(now + delay)) : record.ready(attempts));
         execution.store(queue, execution.redrivenFirst(after, record));
         return Transition.READY;
     }
 
     private boolean isExpired(QueueState queue, long sequence, DeliveryRecord record) {
-        return !record.ttlExempt() && execution.expiry().isTtlExpired(queue.expiry(sequence), now);
+        return execution.expiry().isTtlExpired(queue.expiry(sequence, record), now);
     }
 
     // ---- dead letters
 
     /** Dead-letters an element that is not ready. Only its record moves; the body stays in place [Q13]. */
     private void deadLetter(QueueState queue, long sequence, DeliveryRecord record, String reason) {
+        if (queue.isTemporary()) { // [Q37]
+            execution.release(queue, sequence, sequence);
+            execution.store(queue, queue.withoutHeld(sequence));
+            return;
+        }
         QueueState letters = execution.deadLetters(queue);
         int size = queue.sizeOf(sequence);
         DeliveryRecord letter = record.dead(DeliveryAction.truncateReason(reason), now, size);
@@ -261,8 +246,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         QueueState letters = execution.deadLetters(queue);
         for (int i = 0; i < count; i++) {
             int size = action.bodies().get(i).length;
-            DeliveryRecord none = DeliveryRecord.redriven(null)
-                    .withOrderingKey(execution.orderingKey(action.bodies().get(i)));
+            DeliveryRecord none = execution.withOptions(
+                    DeliveryRecord.redriven(null),
+                    execution.envelope(Slice.of(action.bodies().get(i))),
+                    0);
             DeliveryRecord letter = none.dead(DeliveryAction.truncateReason(action.reason()), now, size);
             letters = letters.ready(first + i, execution.storeReason(letters, letter));
         }
@@ -281,8 +268,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private static Result notASourceQueue(QueueState queue) {
         return Execution.rejected(
                 Reason.NOT_ALLOWED,
-                "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
-                        + ": specify that queue instead");
+                queue.origin() == null
+                        ? queue.settings().name() + " has no dead-letter queue"
+                        : "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
+                                + ": specify that queue instead");
     }
 
     @Override
@@ -326,13 +315,33 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     /** Processes a queue's earliest deadline, and returns the number of elements affected, up to the limit. */
     int processDue(QueueState queue, int limit) {
+        if (queue.ownerDeadline() <= now && now >= execution.expiry().graceEnd()) {
+            execution.delete(queue); // [Q37]
+            execution.transitions(queue.created(), 0, Transition.DELETED.code);
+            return limit; // it may have had many elements
+        }
         RecordedElement due = queue.nextDue(now);
         if (due == null
                 && queue.dedupDeadline() <= now
                 && now >= execution.expiry().graceEnd()) {
             return KeyedOffers.expire(execution, queue, limit);
         }
-        return due == null ? expire(queue, limit) : end(queue, due.sequence(), due.record());
+        if (due != null) {
+            return end(queue, due.sequence(), due.record());
+        }
+        long expired = queue.firstExpired(now);
+        return expired == Long.MAX_VALUE
+                ? expire(queue, limit)
+                : expireOne(queue, expired, Objects.requireNonNull(queue.record(expired)));
+    }
+
+    private int expireOne(QueueState queue, long sequence, DeliveryRecord record) {
+        if (record.status() != Status.READY) {
+            return end(queue, sequence, record);
+        }
+        QueueState waiting = queue.taken(sequence, record.returned(record.attempts(), now));
+        execution.store(queue, waiting);
+        return end(waiting, sequence, record);
     }
 
     private int end(QueueState queue, long sequence, DeliveryRecord record) {
@@ -352,9 +361,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             return 1;
         }
         if (keepsExpiredRetries && record != null && record.attempts() > 0) {
-            QueueState waiting = queue.taken(first, record.returned(record.attempts(), now));
-            execution.store(queue, waiting);
-            return end(waiting, first, record);
+            return expireOne(queue, first, record);
         }
         long end = Math.min(queue.expiryRunEnd(first), first + limit);
         execution.release(queue, first, end - 1);
@@ -362,15 +369,5 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         execution.transitions(queue.created(), first, Transition.EXPIRED.code);
         execution.transitions(queue.created(), end, Transition.EXPIRED.code);
         return (int) (end - first);
-    }
-
-    @Override
-    public Result execute(DeliveryAction.ReceiveChosen action) {
-        throw new UnsupportedOperationException("TODO");
-    }
-
-    @Override
-    public Result execute(DeliveryAction.ReceiveFollowing action) {
-        throw new UnsupportedOperationException("TODO");
     }
 }

@@ -44,7 +44,7 @@ public final class DeliveryStanding {
             return Standing.PAUSED;
         }
         // Must not be stricter than DeliveryExecution, or a released element would be received again.
-        long expiry = lease.ttlExempt() ? DeliveryRecord.NO_DEADLINE : queue.expiry(id.sequence());
+        long expiry = queue.expiry(id.sequence(), lease);
         boolean expired = expiry != DeliveryRecord.NO_DEADLINE
                 && replica.expiry().isTtlExpired(expiry, Math.max(logTime.getAsLong(), replica.time()));
         return expired ? Standing.EXPIRED : Standing.HELD;

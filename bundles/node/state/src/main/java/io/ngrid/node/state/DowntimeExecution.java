@@ -28,6 +28,9 @@ final class DowntimeExecution {
         for (QueueState queue : before.queues().values()) {
             QueueState extended = extendLeases(
                     queue, DeliveryRecord.NO_DEADLINE, before.expiry(), before.time(), deadline -> deadline + bridged);
+            if (queue.isTemporary()) {
+                extended = extended.ownedUntil(queue.ownerDeadline() + bridged);
+            }
             execution.store(queue, extended.postponeDedupWindows(bridged));
         }
         Locks locks = before.locks();

@@ -101,7 +101,7 @@ final class ElementExecution implements ElementAction.Handler {
         if (record == null || (record.status() != Status.DELAYED && record.status() != Status.RETURNED)) {
             return wrongState(queue, sequence, "is not delayed");
         }
-        if (!record.ttlExempt() && execution.expiry().isTtlExpired(queue.expiry(sequence), execution.now())) {
+        if (execution.expiry().isTtlExpired(queue.expiry(sequence, record), execution.now())) {
             return wrongState(queue, sequence, "has exceeded element.ttl; move it to keep it");
         }
         execution.store(queue, queue.ready(sequence, record.ready(record.attempts())));
@@ -126,7 +126,7 @@ final class ElementExecution implements ElementAction.Handler {
                     sequence,
                     "cannot be moved, because there is no queue " + RejectionMessages.truncate(action.target()));
         }
-        if (target.origin() != null) {
+        if (target.origin() != null || target.isTopic()) {
             return QueueExecution.rejectOffer(target);
         }
         if (!canDecode(target.settings(), queue.settings())) {

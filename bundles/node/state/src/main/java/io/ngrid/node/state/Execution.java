@@ -18,7 +18,9 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
@@ -63,6 +65,8 @@ final class Execution implements Action.Executor {
     private Map<String, QueueState> queues;
     private Map<String, MapState> maps;
     private long mapsMemory;
+    private Subscriptions subscriptions;
+    private long fanOut;
     private Map<UUID, SessionState> sessions;
     private Map<UUID, EndedSession> ended;
     private Tombstones tombstones;
@@ -85,6 +89,7 @@ final class Execution implements Action.Executor {
         queues = before.queues();
         maps = before.maps();
         mapsMemory = before.mapsMemory();
+        subscriptions = before.subscriptions();
         sessions = before.sessions();
         ended = before.ended();
         tombstones = before.tombstones();
@@ -161,7 +166,8 @@ final class Execution implements Action.Executor {
                 producers,
                 locks,
                 transitions == 0 ? hash : RunningHash.mixed(hash, transitions),
-                mapsMemory);
+                mapsMemory,
+                subscriptions);
     }
 
     // ---- used by the handlers
@@ -244,13 +250,34 @@ final class Execution implements Action.Executor {
         locks = changed;
     }
 
-    /** The hash of the ordering key in a body, or 0. Below level 8 a body is opaque [U1]. */
-    long orderingKey(byte[] body) {
-        return orderingKey(Slice.of(body));
+    /** Below level 8 a body is opaque [U1]. */
+    Envelope envelope(Slice body) {
+        return level < FeatureLevel.OFFER_OPTIONS ? Envelope.NONE : Envelope.of(body);
     }
 
-    long orderingKey(Slice body) {
-        return level < FeatureLevel.OFFER_OPTIONS ? 0 : Envelope.of(body).orderingHash();
+    /** Gives the record of a new element the options in its envelope, and a time to live unless that is 0. */
+    DeliveryRecord withOptions(DeliveryRecord record, Envelope envelope, long ttlNanos) {
+        DeliveryRecord keyed = record.withOrderingKey(envelope.orderingHash());
+        return level < FeatureLevel.PRIORITIES
+                ? keyed
+                : keyed.with(ElementOptions.of(
+                        envelope.priority(),
+                        ttlNanos == 0 ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(now + ttlNanos)));
+    }
+
+    Publications topics() {
+        return new Publications(this, queueExecution, now);
+    }
+
+    /** The subscriptions of a topic, by its qualified name, in alphabetical order. */
+    List<QueueState> subscriptions(String topic) {
+        return subscriptions.of(topic, queues);
+    }
+
+    /** Adds to the bytes that the current action copies to subscriptions, and returns the sum [Q36]. */
+    long fanOut(long bytes) {
+        fanOut += bytes;
+        return fanOut;
     }
 
     /** Lets a redriven dead letter precede the undelivered elements that have a record's ordering key [Q27]. */
@@ -280,6 +307,7 @@ final class Execution implements Action.Executor {
         if (level >= FeatureLevel.DELIVERIES) {
             expiry = expiry.changed(before, after);
         }
+        subscriptions = subscriptions.changed(before, after);
         queues = queues.put(after.settings().name(), after);
         names.addQueue(after.settings().name());
     }
@@ -287,6 +315,7 @@ final class Execution implements Action.Executor {
     void delete(QueueState queue) {
         releaseAll(queue);
         expiry = expiry.changed(queue, null);
+        subscriptions = subscriptions.changed(queue, null);
         queues = queues.remove(queue.settings().name());
         names.addQueue(queue.settings().name());
     }
@@ -336,7 +365,7 @@ final class Execution implements Action.Executor {
         return letter.withReasonNumber(number);
     }
 
-    /** A point to which the execution can be rolled back. */
+    /** A point to which the execution can be rolled back, as long as no settings have changed. */
     record Savepoint(
             Map<String, QueueState> queues,
             Map<String, MapState> maps,
@@ -422,6 +451,7 @@ final class Execution implements Action.Executor {
             for (int i = 0; i < step.count(); i++, sequence++) { // as if each were a separate entry
                 Action action = step.action(i);
                 edit(editableQueue(action));
+                fanOut = 0;
                 Outcome outcome = isNew ? null : deduplicate(session, sequence, action);
                 if (outcome == null) {
                     Result result = action.execute(this);
@@ -464,6 +494,7 @@ final class Execution implements Action.Executor {
 
     private boolean offerRun(Command.Offers offers) {
         QueueState queue = queue(offers.queue());
+        fanOut = 0;
         return queue != null && queueExecution.offerRun(queue, offers.elements());
     }
 
@@ -537,7 +568,7 @@ final class Execution implements Action.Executor {
         long first = polled.sequences().get(0);
         long last = first;
         for (long sequence : polled.sequences()) {
-            if (sequence > last + 1) {
+            if (sequence > last + 1 || sequence < last) { // priorities reorder a poll
                 bodies.add(new BodyChange.Release(polled.queue(), first, last));
                 first = sequence;
             }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The earliest deadlines of each queue and map, and the grace periods during which they do not take effect [Q8]. Immutable.
  *
  * @param deadlines the earliest deadline of a lease, delay or TTL in each queue or map, earliest first
- * @param windows the earliest end of a deduplication window in each queue, earliest first
+ * @param windows the earliest end of a deduplication window or an owner's lease in each queue, earliest first
  * @param leaseGrace the grace period of leases, locks and deduplication windows
  * @param timerGrace the grace period of delays and TTLs, which a planned transfer does not start
  * @param held total number of in-flight, delayed and dead-lettered elements [Q16]
@@ -203,11 +203,15 @@ public record ExpiryIndex(
     private ExpiryIndex keysChanged(String name, @Nullable QueueState before, @Nullable QueueState after) {
         int moreOrdered = (after == null ? 0 : after.orderedCount()) - (before == null ? 0 : before.orderedCount());
         int moreKeys = (after == null ? 0 : after.dedupKeyCount()) - (before == null ? 0 : before.dedupKeyCount());
-        long oldWindow = before == null ? DeliveryRecord.NO_DEADLINE : before.dedupDeadline();
-        long newWindow = after == null ? DeliveryRecord.NO_DEADLINE : after.dedupDeadline();
+        long oldWindow = before == null ? DeliveryRecord.NO_DEADLINE : windowEnd(before);
+        long newWindow = after == null ? DeliveryRecord.NO_DEADLINE : windowEnd(after);
         return moreOrdered == 0 && moreKeys == 0 && oldWindow == newWindow
                 ? this
                 : with(deadlines, moved(windows, name, oldWindow, newWindow), 0, moreOrdered, moreKeys);
+    }
+
+    private static long windowEnd(QueueState queue) {
+        return Math.min(queue.dedupDeadline(), queue.ownerDeadline());
     }
 
     /** Most changes affect only the counters, and need no search for the first deadline. */

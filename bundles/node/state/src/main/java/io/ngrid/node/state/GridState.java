@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param used whether the log has ever held an element, a map entry or a second member [M1]
  * @param hash the running hash of all applied entries and their outcomes
  * @param mapsMemory the estimated heap usage of all maps, in bytes. Every write needs it, so it is stored [Q35]
+ * @param subscriptions derived from the settings of the queues
  */
 public record GridState(
         long appliedIndex,
@@ -70,7 +71,8 @@ public record GridState(
         Producers producers,
         Locks locks,
         long hash,
-        long mapsMemory)
+        long mapsMemory,
+        Subscriptions subscriptions)
         implements StateView {
 
     /** The state before the first entry. */
@@ -91,7 +93,7 @@ public record GridState(
             Locks.NONE,
             0);
 
-    /** Derives {@link #mapsMemory} from all maps. */
+    /** Derives {@link #mapsMemory} and {@link #subscriptions}. */
     public GridState(
             long appliedIndex,
             long appliedEpoch,
@@ -124,7 +126,8 @@ public record GridState(
                 producers,
                 locks,
                 hash,
-                maps.foldLeft(0L, (bytes, map) -> bytes + map._2.memory()));
+                maps.foldLeft(0L, (bytes, map) -> bytes + map._2.memory()),
+                queues.foldLeft(Subscriptions.NONE, (all, queue) -> all.changed(null, queue._2)));
     }
 
     /**
@@ -186,7 +189,7 @@ public record GridState(
     }
 
     /**
-     * Carries the queues and maps over into a new single-node cluster, without the old sessions.
+     * Carries the queues and maps over into a new single-node cluster, without the old sessions and temporary queues.
      *
      * @param position the start of the new cluster's log
      * @param alone its configuration, at this state's feature level or higher
@@ -196,6 +199,7 @@ public record GridState(
                 new LogEntry(position.index(), position.epoch(), time, EntryKind.CONFIGURATION, alone.encode());
         Execution execution = new Execution(this, first);
         execution.configure(configuration, alone);
+        queues.values().filter(QueueState::isTemporary).forEach(execution::delete);
         GridState next = execution.stateAfter(this, first, alone, null);
         // The default of downtime.max depends on the level at formation, and must survive a restore [T4].
         boolean upgraded = formation != null && formation.level() < FeatureLevel.DOWNTIME;
@@ -230,6 +234,11 @@ public record GridState(
     /** The dead-letter queue of a queue; the queue itself if it is one, or has none. */
     public QueueState deadLettersOf(QueueState queue) {
         return queue.deadLetters() == null ? queue : Objects.requireNonNull(queue(queue.deadLetters()));
+    }
+
+    /** The subscriptions of a topic, by its qualified name, in alphabetical order. Empty for any other name. */
+    public List<QueueState> subscriptionsOf(String topic) {
+        return subscriptions.of(topic, queues);
     }
 
     public @Nullable MapState map(String name) {
@@ -277,7 +286,8 @@ public record GridState(
                 producers,
                 locks,
                 hash,
-                mapsMemory);
+                mapsMemory,
+                subscriptions);
     }
 
     /** Evaluates a query. The byte arrays in the answer belong to the state and must not be modified. It may have {@link PendingReasons}. */

@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
@@ -7,6 +8,7 @@ import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +38,33 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         if (earlier != QueueState.UNKNOWN_KEY) {
             return new Result.Offered(Result.Verdict.DUPLICATE, earlier);
         }
-        long orderingKey = execution.orderingKey(action.element());
+        Envelope envelope = execution.envelope(action.element());
+        if (envelope.ttlNanos() != 0 && envelope.ttlNanos() <= action.delayNanos()) {
+            return Execution.rejected(
+                    Result.Reason.NOT_ALLOWED,
+                    "an element with a time to live of " + Duration.ofNanos(envelope.ttlNanos()) + " and a delay of "
+                            + Duration.ofNanos(action.delayNanos()) + " would expire before it is delivered");
+        }
         Result rejection = action.delayNanos() == 0 ? null : QueueExecution.checkDelay(queue, action.delayNanos());
         rejection = rejection != null ? rejection : checkDedup(key == null ? 0 : 1);
-        rejection = rejection != null ? rejection : checkOrdered(orderingKey == 0 ? 0 : 1);
+        rejection = rejection != null ? rejection : checkOrdered(envelope.orderingKey() == null ? 0 : 1);
         if (rejection != null) {
             return rejection;
         }
+        return queue.isTopic()
+                ? execution.topics().publish(queue, action, envelope)
+                : add(queue, action, envelope, key);
+    }
+
+    /** Appends the element of a valid offer to a queue, which may be a subscription of the topic that the offer names. */
+    Result add(QueueState queue, QueueAction.OfferWith action, Envelope envelope, @Nullable UUID key) {
         QueueState withSpace = queues.withRoom(queue, 1, action.bytes());
         if (withSpace == null) {
             return FULL;
         }
         long sequence = withSpace.tail();
-        DeliveryRecord record = DeliveryRecord.offered(now, action.delayNanos()).withOrderingKey(orderingKey);
+        DeliveryRecord record =
+                execution.withOptions(DeliveryRecord.offered(now, action.delayNanos()), envelope, envelope.ttlNanos());
         QueueState after = withSpace.stamped(now);
         after = (record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record))
                 .withSize(sequence, action.element().length());

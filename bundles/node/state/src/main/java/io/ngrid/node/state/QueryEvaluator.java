@@ -55,7 +55,11 @@ final class QueryEvaluator {
         } else if (query instanceof Query.Browse browse) {
             return browse.offset() < 0
                     ? invalid("an offset of " + browse.offset())
-                    : from(queue, queue.readyAt(browse.offset()), browse.max());
+                    : browse.max() < 1
+                            ? invalid("at most " + browse.max() + " elements")
+                            : new Answer.Elements(
+                                    queue.created(),
+                                    queue.inDeliveryOrder(browse.offset(), Math.min(browse.max(), MAX_ANSWER)));
         } else if (query instanceof Query.BrowseFrom browse) {
             return from(queue, browse.sequence(), browse.max());
         } else if (query instanceof Query.QueueInfo) {

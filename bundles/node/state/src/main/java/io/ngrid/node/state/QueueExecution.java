@@ -3,6 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
@@ -92,6 +93,9 @@ final class QueueExecution implements QueueAction.Handler {
      * individually.
      */
     boolean offerRun(QueueState queue, PackedBodies elements) {
+        if (queue.isTopic()) {
+            return execution.topics().publish(queue, elements, 0) == null;
+        }
         if (queue.room() < elements.count()
                 || queue.origin() != null
                 || queue.settings().deliveries().capacityBytes() != null) {
@@ -103,13 +107,17 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     /** Appends elements, which become ready after the delay if it is not 0. */
-    private Result offer(QueueState queue, List<byte[]> elements, long delay) {
+    Result offer(QueueState queue, List<byte[]> elements, long delay) {
         int count = elements.size();
         if (count == 0) {
             return Execution.invalid("an offer without elements");
         }
         if (queue.origin() != null) {
             return rejectOffer(queue);
+        }
+        if (queue.isTopic()) {
+            Result rejection = execution.topics().publish(queue, PackedBodies.of(elements), delay);
+            return rejection == null ? new Result.Flag(true) : rejection;
         }
         QueueState withSpace = withRoom(queue, count, Action.totalBytes(elements));
         if (withSpace == null) {
@@ -149,7 +157,7 @@ final class QueueExecution implements QueueAction.Handler {
 
     /** Dead letters take a sequence of the queue too, so that a redrive returns them to their original positions [Q14]. */
     private Result restore(QueueState queue, List<SavedElement> elements) {
-        if (queue.origin() != null) {
+        if (queue.deadLetters() == null) {
             return rejectOffer(queue);
         }
         List<byte[]> live = elements.stream()
@@ -160,7 +168,7 @@ final class QueueExecution implements QueueAction.Handler {
             return new Result.Flag(false);
         }
         Result tooMany = keyed().checkOrdered(live.stream()
-                .filter(body -> execution.orderingKey(body) != 0)
+                .filter(body -> execution.envelope(Slice.of(body)).orderingKey() != null)
                 .count());
         if (tooMany != null) {
             return tooMany;
@@ -169,8 +177,9 @@ final class QueueExecution implements QueueAction.Handler {
         QueueState letters = execution.deadLetters(queue);
         for (SavedElement element : elements) {
             long sequence = after.tail();
-            DeliveryRecord record =
-                    SavedItems.toRecord(element, now).withOrderingKey(execution.orderingKey(element.body()));
+            Envelope envelope = execution.envelope(Slice.of(element.body()));
+            DeliveryRecord record = execution.withOptions(
+                    SavedItems.toRecord(element, now), envelope, SavedItems.ownTtl(element, envelope));
             if (element.deadLetter() != null) {
                 after = after.skip(1);
                 letters = letters.insert(sequence, execution.storeReason(letters, record));
@@ -190,6 +199,12 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     static Result rejectOffer(QueueState queue) {
+        if (queue.origin() == null) {
+            return Execution.rejected(
+                    Reason.NOT_ALLOWED,
+                    "elements cannot be moved or restored to "
+                            + queue.settings().name() + "; name an ordinary queue");
+        }
         return Execution.rejected(
                 Reason.NOT_ALLOWED,
                 "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
@@ -254,9 +269,11 @@ final class QueueExecution implements QueueAction.Handler {
         if (max < 1) {
             return Execution.invalid("a poll of " + max + " elements");
         }
-        List<Long> taken = queue.isBlocked() ? List.of() : queue.readyFrom(0, Math.min(max, MAX_POLL));
+        List<Long> taken = queue.isBlocked() ? List.of() : queue.inDeliveryOrder(0, Math.min(max, MAX_POLL));
         if (!taken.isEmpty()) {
-            execution.store(queue, removeLowest(queue, taken.size(), false).polled(taken.size()));
+            QueueState rest =
+                    queue.usesPriorities() ? removeEach(queue, taken) : removeLowest(queue, taken.size(), false);
+            execution.store(queue, rest.polled(taken.size()));
         }
         return new Result.Polled(queue.created(), taken);
     }
@@ -266,7 +283,7 @@ final class QueueExecution implements QueueAction.Handler {
         if (count == 0 || from.created() == to.created()) {
             return Execution.invalid("a move of " + count + " elements from " + move.from() + " to " + move.to());
         }
-        if (to.origin() != null) {
+        if (to.origin() != null || to.isTopic()) {
             return rejectOffer(to);
         }
         if (from.readyFrom(0) != move.first()
@@ -289,6 +306,14 @@ final class QueueExecution implements QueueAction.Handler {
     /** Drops the lowest ready elements. Only the queue references them, so their bodies are released. */
     private QueueState drop(QueueState queue, long count) {
         return removeLowest(queue, count, true);
+    }
+
+    private static QueueState removeEach(QueueState queue, List<Long> ready) {
+        QueueState rest = queue;
+        for (long sequence : ready) {
+            rest = rest.withoutReady(sequence, 1);
+        }
+        return rest;
     }
 
     private QueueState removeLowest(QueueState queue, long count, boolean releaseBodies) {

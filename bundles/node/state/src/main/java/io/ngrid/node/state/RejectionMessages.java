@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.Names;
+
 /**
  * Messages for rejected operations. They depend only on the command and the state [R6], and their length is bounded.
  */
@@ -9,7 +11,25 @@ final class RejectionMessages {
     private RejectionMessages() {}
 
     static String unknownQueue(String name) {
-        return unknown("queue", name);
+        if (Names.isTemporary(name)) {
+            return "queue " + truncate(name)
+                    + " no longer exists: its owner has closed it, or has not renewed it in time";
+        }
+        return unknown(kind(name), Names.unqualified(name));
+    }
+
+    /** The message for a configuration file or program that opens a deleted queue or topic. */
+    static String deletedQueue(String name) {
+        return deleted(kind(name), Names.unqualified(name));
+    }
+
+    /** Such as "queue orders" or "topic orders". */
+    static String subject(String name) {
+        return Names.isTopic(name) ? "topic " + Names.unqualified(name) : "queue " + name;
+    }
+
+    private static String kind(String name) {
+        return Names.isTopic(name) ? "topic" : "queue";
     }
 
     static String unknownMap(String name) {
@@ -26,7 +46,7 @@ final class RejectionMessages {
     static String deleted(String kind, String name) {
         String shown = truncate(name);
         return kind + " " + shown + " was deleted; create it again with ngrid:" + kind + "-create or NGridNode.create"
-                + (kind.equals("map") ? "Map" : "Queue") + "(...), or stop referring to it";
+                + Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + "(...), or stop referring to it";
     }
 
     static String notEmpty(String kind, String name, long size, String unit) {

@@ -29,6 +29,7 @@ final class RunningHash {
     private static final int STEP = 14;
     private static final int OFFERED = 15;
     private static final int LOCKED = 16;
+    private static final int OFFERED_EACH = 17;
 
     private long hash;
 
@@ -109,6 +110,10 @@ final class RunningHash {
             add(OFFERED);
             add(offered.verdict().code());
             add(offered.sequence());
+        } else if (result instanceof Result.OfferedEach each) {
+            add(OFFERED_EACH);
+            add(each.offers().size());
+            each.offers().forEach(this::add);
         } else if (result instanceof Result.Locked locked) {
             add(LOCKED);
             add(locked.token());

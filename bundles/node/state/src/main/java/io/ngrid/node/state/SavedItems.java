@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
@@ -34,11 +35,12 @@ public final class SavedItems {
                 ? queue
                 : state.queues().get(letters).get();
         long now = state.time();
-        long expiry = owner.expiry(sequence);
+        DeliveryRecord record = owner.record(sequence);
+        long expiry = record == null ? owner.expiry(sequence) : owner.expiry(sequence, record);
         long ttl = expiry == DeliveryRecord.NO_DEADLINE
                 ? RestoreAction.DEFAULT_TTL
-                : Math.max(1, Math.min(expiry - now, owner.ttlNanos()));
-        DeliveryRecord record = owner.record(sequence);
+                : Math.max(
+                        1, Math.min(expiry - now, owner.ttlNanos() == 0 ? RestoreAction.MAX_NANOS : owner.ttlNanos()));
         if (record == null) {
             return new SavedElement(body, 0, 0, false, ttl, null, null);
         }
@@ -84,6 +86,16 @@ public final class SavedItems {
                                 deadLetter.attempts(),
                                 element.body().length),
                 0);
+    }
+
+    /** What remains of the time to live that an element was offered with; 0 if it has none or is exempt [Q39]. */
+    static long ownTtl(SavedElement element, Envelope envelope) {
+        if (element.deadLetter() != null || element.ttlNanos() == RestoreAction.NO_TTL) {
+            return 0;
+        }
+        return element.ttlNanos() == RestoreAction.DEFAULT_TTL
+                ? envelope.ttlNanos()
+                : Math.min(envelope.ttlNanos(), element.ttlNanos());
     }
 
     /** Passes all entries of a map to a consumer, in key order. */

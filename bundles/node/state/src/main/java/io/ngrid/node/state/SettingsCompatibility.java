@@ -26,10 +26,9 @@ final class SettingsCompatibility {
 
     /** Describes the first difference, or returns null. */
     static @Nullable String difference(QueueSettings existing, QueueSettings requested) {
-        String subject = "queue " + existing.name();
+        String subject = RejectionMessages.subject(existing.name());
         String difference = firstNonNull(
-                difference(subject, "codec", existing.codec(), requested.codec()),
-                classes(subject, "classes", existing.classes(), requested.classes()),
+                codecDifference(existing, requested),
                 difference(subject, "capacity", existing.capacity(), requested.capacity()),
                 difference(
                         subject, "full.policy", Value.word(existing.fullPolicy()), Value.word(requested.fullPolicy())));
@@ -39,6 +38,14 @@ final class SettingsCompatibility {
             }
         }
         return difference;
+    }
+
+    /** Describes why elements with the requested codec and classes cannot be mixed with the existing ones, or returns null. */
+    static @Nullable String codecDifference(QueueSettings existing, QueueSettings requested) {
+        String subject = RejectionMessages.subject(existing.name());
+        return firstNonNull(
+                difference(subject, "codec", existing.codec(), requested.codec()),
+                classes(subject, "classes", existing.classes(), requested.classes()));
     }
 
     /**
@@ -132,7 +139,7 @@ final class SettingsCompatibility {
                         + ", but the request has " + RejectionMessages.truncate(requested.toString());
     }
 
-    private static List<String> longer(List<String> a, List<String> b) {
+    static List<String> longer(List<String> a, List<String> b) {
         return b.size() > a.size() ? b : a;
     }
 }

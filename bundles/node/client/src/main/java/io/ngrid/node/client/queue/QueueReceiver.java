@@ -268,7 +268,12 @@ final class QueueReceiver<E> {
                 new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt()),
                 delivery.attempt(),
                 delivery.element(),
-                new Envelope(delivery.orderingKey().orElse(null), delivery.headers(), 0),
+                new Envelope(
+                        delivery.orderingKey().orElse(null),
+                        delivery.headers(),
+                        delivery.priority(),
+                        delivery.timeToLive().map(Duration::toNanos).orElse(0L),
+                        0),
                 original != null ? original.handling : meter.get().delivered(System.nanoTime(), 0),
                 original != null ? original.lease : DeliveryLease.resumed(client.leaseClock(), remaining));
     }

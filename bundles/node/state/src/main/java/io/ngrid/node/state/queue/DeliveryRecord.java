@@ -22,8 +22,22 @@ public record DeliveryRecord(
         @Nullable String node,
         boolean ttlExempt,
         @Nullable DeadLetter deadLetter,
-        long orderingKey) {
+        long orderingKey,
+        ElementOptions options) {
     public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    /** Without a priority or its own time to live. */
+    public DeliveryRecord(
+            Status status,
+            int attempts,
+            long receipt,
+            long deadline,
+            @Nullable String node,
+            boolean ttlExempt,
+            @Nullable DeadLetter deadLetter,
+            long orderingKey) {
+        this(status, attempts, receipt, deadline, node, ttlExempt, deadLetter, orderingKey, ElementOptions.NONE);
+    }
 
     public enum Status {
         /** Available for delivery. */
@@ -67,27 +81,46 @@ public record DeliveryRecord(
                 node,
                 before != null && before.ttlExempt,
                 before == null ? null : before.deadLetter,
-                before == null ? 0 : before.orderingKey);
+                before == null ? 0 : before.orderingKey,
+                before == null ? ElementOptions.NONE : before.options);
     }
 
     public DeliveryRecord extended(long later) {
         return new DeliveryRecord(
-                status, attempts, receipt, Math.max(deadline, later), node, ttlExempt, deadLetter, orderingKey);
+                status,
+                attempts,
+                receipt,
+                Math.max(deadline, later),
+                node,
+                ttlExempt,
+                deadLetter,
+                orderingKey,
+                options);
     }
 
     /** The record after a nack, or after a delay has expired. */
     public DeliveryRecord ready(int counted) {
-        return new DeliveryRecord(Status.READY, counted, 0, NO_DEADLINE, node, ttlExempt, deadLetter, orderingKey);
+        return new DeliveryRecord(
+                Status.READY, counted, 0, NO_DEADLINE, node, ttlExempt, deadLetter, orderingKey, options);
     }
 
     public DeliveryRecord returned(int counted, long until) {
-        return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, ttlExempt, deadLetter, orderingKey);
+        return new DeliveryRecord(
+                Status.RETURNED, counted, 0, until, node, ttlExempt, deadLetter, orderingKey, options);
     }
 
     /** Resets the attempts, because deliveries from the dead-letter queue are counted separately. */
     public DeliveryRecord dead(String reason, long now, int size) {
         return new DeliveryRecord(
-                Status.READY, 0, 0, NO_DEADLINE, node, false, new DeadLetter(reason, now, attempts, size), orderingKey);
+                Status.READY,
+                0,
+                0,
+                NO_DEADLINE,
+                node,
+                false,
+                new DeadLetter(reason, now, attempts, size),
+                orderingKey,
+                options.withoutExpiry());
     }
 
     /** The number of its reason in the body store; 0 if it has none there. */
@@ -99,18 +132,31 @@ public record DeliveryRecord(
     public DeliveryRecord withReasonNumber(long number) {
         DeadLetter letter = Objects.requireNonNull(deadLetter);
         DeadLetter stored = new DeadLetter("", number, letter.time, letter.attempts, letter.size);
-        return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, stored, orderingKey);
+        return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, stored, orderingKey, options);
     }
 
     /** The record of a dead letter that is back in its source queue. */
     public static DeliveryRecord redriven(@Nullable DeliveryRecord letter) {
         return new DeliveryRecord(
-                Status.READY, 0, 0, NO_DEADLINE, null, true, null, letter == null ? 0 : letter.orderingKey);
+                Status.READY,
+                0,
+                0,
+                NO_DEADLINE,
+                null,
+                true,
+                null,
+                letter == null ? 0 : letter.orderingKey,
+                letter == null ? ElementOptions.NONE : letter.options);
     }
 
     /** Whether the element is simply ready for its first delivery, and needs no record. */
     public boolean isTrivial() {
-        return status == Status.READY && attempts == 0 && !ttlExempt && deadLetter == null && orderingKey == 0;
+        return status == Status.READY
+                && attempts == 0
+                && !ttlExempt
+                && deadLetter == null
+                && orderingKey == 0
+                && options.equals(ElementOptions.NONE);
     }
 
     /** The record of an element that has not been delivered. */
@@ -121,7 +167,22 @@ public record DeliveryRecord(
     }
 
     public DeliveryRecord withOrderingKey(long key) {
-        return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, deadLetter, key);
+        return new DeliveryRecord(status, attempts, receipt, deadline, node, ttlExempt, deadLetter, key, options);
+    }
+
+    public DeliveryRecord with(ElementOptions changed) {
+        return new DeliveryRecord(
+                status, attempts, receipt, deadline, node, ttlExempt, deadLetter, orderingKey, changed);
+    }
+
+    /** Whether it is ready and has a priority that affects its delivery [Q38]. */
+    boolean isRanked() {
+        return options.priority() != ElementOptions.NONE.priority() && status == Status.READY && deadLetter == null;
+    }
+
+    /** When its own time to live removes it. An element in flight expires only when it is returned [Q39]. */
+    long removalTime() {
+        return status == Status.IN_FLIGHT ? NO_DEADLINE : options.expires();
     }
 
     DeliveryRecord blocked() {
@@ -129,7 +190,7 @@ public record DeliveryRecord(
     }
 
     DeliveryRecord waiting(Status changed, long until) {
-        return new DeliveryRecord(changed, attempts, 0, until, node, ttlExempt, deadLetter, orderingKey);
+        return new DeliveryRecord(changed, attempts, 0, until, node, ttlExempt, deadLetter, orderingKey, options);
     }
 
     /** A dead letter keeps its key for a later retry, but blocks nothing. */

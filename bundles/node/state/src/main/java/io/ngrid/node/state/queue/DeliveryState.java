@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param offerTimes the offer times
  * @param sizes element sizes, if the queue has a capacity in bytes
  * @param paused whether an operator has stopped polls and receives [Q24]
+ * @param ownerDeadline the end of the lease of a temporary queue [Q37], otherwise {@link DeliveryRecord#NO_DEADLINE}
  */
 record DeliveryState(
         SequenceSet early,
@@ -29,7 +30,8 @@ record DeliveryState(
         ElementSizes sizes,
         boolean paused,
         OrderingKeys ordering,
-        DedupKeys dedup) {
+        DedupKeys dedup,
+        long ownerDeadline) {
     static final DeliveryState NONE = new DeliveryState(
             SequenceSet.NONE,
             Records.NONE,
@@ -40,7 +42,8 @@ record DeliveryState(
             ElementSizes.NONE,
             false,
             OrderingKeys.NONE,
-            DedupKeys.NONE);
+            DedupKeys.NONE,
+            DeliveryRecord.NO_DEADLINE);
 
     /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
@@ -120,7 +123,8 @@ record DeliveryState(
                 sizes,
                 paused,
                 ordering.changed(sequence, before, record),
-                dedup);
+                dedup,
+                ownerDeadline);
     }
 
     /** Removes the record and size of an element. */
@@ -132,7 +136,17 @@ record DeliveryState(
         return changed == early
                 ? this
                 : new DeliveryState(
-                        changed, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup);
+                        changed,
+                        records,
+                        held,
+                        totals,
+                        expiredBelow,
+                        offerTimes,
+                        sizes,
+                        paused,
+                        ordering,
+                        dedup,
+                        ownerDeadline);
     }
 
     /** Counts a receive that returned elements. */
@@ -148,37 +162,71 @@ record DeliveryState(
 
     private DeliveryState with(Totals changed) {
         return new DeliveryState(
-                early, records, held, changed, expiredBelow, offerTimes, sizes, paused, ordering, dedup);
+                early, records, held, changed, expiredBelow, offerTimes, sizes, paused, ordering, dedup, ownerDeadline);
     }
 
     DeliveryState expiredBelow(long sequence) {
-        return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes, paused, ordering, dedup);
+        return new DeliveryState(
+                early, records, held, totals, sequence, offerTimes, sizes, paused, ordering, dedup, ownerDeadline);
     }
 
     DeliveryState with(Reasons changed) {
         return new DeliveryState(
-                early, records.with(changed), held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup);
+                early,
+                records.with(changed),
+                held,
+                totals,
+                expiredBelow,
+                offerTimes,
+                sizes,
+                paused,
+                ordering,
+                dedup,
+                ownerDeadline);
     }
 
     /** Sets the records of a state that has none, and derives the counts and ordering keys from them. */
     DeliveryState withLoaded(Records loaded) {
         Held counted = held;
+        OptionIndex options = OptionIndex.NONE;
         OrderingKeys keys = ordering.editing(new Object());
         for (Node<DeliveryRecord> record : loaded) {
             counted = counted.moved(null, record.value);
+            options = options.changed(record.key, null, record.value);
             keys = keys.changed(record.key, null, record.value);
         }
         return new DeliveryState(
-                early, loaded, counted, totals, expiredBelow, offerTimes, sizes, paused, keys.editing(null), dedup);
+                early,
+                loaded.with(options),
+                counted,
+                totals,
+                expiredBelow,
+                offerTimes,
+                sizes,
+                paused,
+                keys.editing(null),
+                dedup,
+                ownerDeadline);
     }
 
     DeliveryState with(OfferTimes changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, changed, sizes, paused, ordering, dedup);
+        return new DeliveryState(
+                early, records, held, totals, expiredBelow, changed, sizes, paused, ordering, dedup, ownerDeadline);
     }
 
     DeliveryState with(ElementSizes changed) {
         return new DeliveryState(
-                early, records, held, totals, expiredBelow, offerTimes, changed, paused, ordering, dedup);
+                early,
+                records,
+                held,
+                totals,
+                expiredBelow,
+                offerTimes,
+                changed,
+                paused,
+                ordering,
+                dedup,
+                ownerDeadline);
     }
 
     DeliveryState withoutSizes(long first, long count) {
@@ -197,21 +245,38 @@ record DeliveryState(
                 ElementSizes.NONE,
                 paused,
                 OrderingKeys.NONE,
-                dedup);
+                dedup,
+                ownerDeadline);
     }
 
     DeliveryState paused(boolean changed) {
         return new DeliveryState(
-                early, records, held, totals, expiredBelow, offerTimes, sizes, changed, ordering, dedup);
+                early, records, held, totals, expiredBelow, offerTimes, sizes, changed, ordering, dedup, ownerDeadline);
+    }
+
+    DeliveryState ownedUntil(long deadline) {
+        return new DeliveryState(
+                early, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup, deadline);
     }
 
     DeliveryState with(DedupKeys changed) {
         return new DeliveryState(
-                early, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, changed);
+                early,
+                records,
+                held,
+                totals,
+                expiredBelow,
+                offerTimes,
+                sizes,
+                paused,
+                ordering,
+                changed,
+                ownerDeadline);
     }
 
     DeliveryState with(OrderingKeys changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, paused, changed, dedup);
+        return new DeliveryState(
+                early, records, held, totals, expiredBelow, offerTimes, sizes, paused, changed, dedup, ownerDeadline);
     }
 
     /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
@@ -231,6 +296,7 @@ record DeliveryState(
                 sizes,
                 paused,
                 ordering.editing(editor),
-                dedup);
+                dedup,
+                ownerDeadline);
     }
 }

@@ -5,6 +5,8 @@ import io.ngrid.node.collect.RowLayout;
 import io.ngrid.node.collect.ScatteredSequences;
 import io.ngrid.node.collect.SequenceTree;
 import io.vavr.collection.List;
+import io.vavr.collection.SortedSet;
+import io.vavr.collection.TreeSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -31,23 +33,56 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
     /** Fewer keys stay in the processor's cache, and need no arrivals. */
     static final int MANY_KEYS = 64;
 
-    private static final Key EMPTY = new Key(0, ScatteredSequences.NONE, ScatteredSequences.NONE);
+    private static final Key EMPTY = new Key(0, TreeSet.empty(), ScatteredSequences.NONE, ScatteredSequences.NONE);
 
     /**
      * The elements of one key.
      *
      * @param active the sequence of its active element, or 0
+     * @param followers the elements that are in flight behind the active one, which is then in flight too [Q41]
      * @param blocked its blocked elements, except the redriven ones
      * @param redriven its blocked elements that were dead letters
      */
-    record Key(long active, ScatteredSequences blocked, ScatteredSequences redriven) {
+    record Key(long active, SortedSet<Long> followers, ScatteredSequences blocked, ScatteredSequences redriven) {
         private Key with(long sequence, DeliveryRecord element, boolean present) {
             if (!isBlocked(element)) {
-                return new Key(present ? sequence : 0, blocked, redriven);
+                return present ? withUnblocked(sequence) : withoutUnblocked(sequence);
             }
             ScatteredSequences set = element.ttlExempt() ? redriven : blocked;
             set = present ? set.with(sequence) : set.without(sequence);
-            return element.ttlExempt() ? new Key(active, blocked, set) : new Key(active, set, redriven);
+            return element.ttlExempt()
+                    ? new Key(active, followers, blocked, set)
+                    : new Key(active, followers, set, redriven);
+        }
+
+        private Key withUnblocked(long sequence) {
+            return active == 0
+                    ? new Key(sequence, followers, blocked, redriven)
+                    : new Key(Math.min(active, sequence), followers.add(Math.max(active, sequence)), blocked, redriven);
+        }
+
+        private Key withoutUnblocked(long sequence) {
+            if (followers.isEmpty()) {
+                return new Key(0, followers, blocked, redriven);
+            }
+            long first = sequence == active ? followers.head() : active;
+            return new Key(first, followers.remove(sequence == active ? first : sequence), blocked, redriven);
+        }
+
+        /** The last element that is not blocked; 0 if there is none. */
+        long last() {
+            return followers.isEmpty() ? active : followers.last();
+        }
+
+        /** The blocked element that comes next; 0 if there is none. */
+        long next(boolean redrivenFirst) {
+            long letter = redriven.first();
+            long other = blocked.first();
+            return letter != 0 && (redrivenFirst || other == 0 || letter < other) ? letter : other;
+        }
+
+        private boolean hasOthers() {
+            return hasBlocked() || !followers.isEmpty();
         }
 
         private boolean hasBlocked() {
@@ -56,7 +91,7 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
 
         /** Includes its entry in the tree. */
         private long memoryBytes() {
-            return 96 + blocked.memoryBytes() + redriven.memoryBytes();
+            return 96 + 56L * followers.size() + blocked.memoryBytes() + redriven.memoryBytes();
         }
     }
 
@@ -114,8 +149,8 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
     private OrderingKeys with(long hash, Key key, int newSize, List<Long> newReleased) {
         long at = spread(hash);
         return new OrderingKeys(
-                key.hasBlocked() || key.active == 0 ? alone.without(at) : alone.with(at, key.active),
-                key.hasBlocked() ? keys.with(at, key) : keys.without(at),
+                key.hasOthers() || key.active == 0 ? alone.without(at) : alone.with(at, key.active),
+                key.hasOthers() ? keys.with(at, key) : keys.without(at),
                 arrivals,
                 newSize,
                 newReleased);
@@ -134,7 +169,7 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
             for (long sequence : group.getValue().build().toArray()) {
                 blocked = blocked.with(sequence);
             }
-            all = all.with(hash, new Key(key.active, blocked, key.redriven), size, released);
+            all = all.with(hash, new Key(key.active, key.followers, blocked, key.redriven), size, released);
         }
         return all;
     }
@@ -144,18 +179,15 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
     Key get(long hash) {
         Key key = keys.get(spread(hash));
         Long active = key == null ? alone.get(spread(hash)) : null;
-        return active == null ? key : new Key(active, ScatteredSequences.NONE, ScatteredSequences.NONE);
+        return active == null
+                ? key
+                : new Key(active, EMPTY.followers, ScatteredSequences.NONE, ScatteredSequences.NONE);
     }
 
     /** The element of a released key that becomes active next; 0 if the key has an active element, or none. */
     long successor(long hash, boolean redrivenFirst) {
         Key found = get(hash);
-        if (found == null || found.active != 0) {
-            return 0;
-        }
-        long redriven = found.redriven.first();
-        long other = found.blocked.first();
-        return redriven != 0 && (redrivenFirst || other == 0 || redriven < other) ? redriven : other;
+        return found == null || found.active != 0 ? 0 : found.next(redrivenFirst);
     }
 
     OrderingKeys withoutReleased() {

@@ -96,6 +96,9 @@ public final class QueueCodec {
             if (packed) {
                 block.varint(queue.totalSize());
                 block.varint(deliveries.records().reasons().last());
+                if (queue.isTemporary()) {
+                    block.varint(queue.ownerDeadline());
+                }
             } else {
                 block.varint(deliveries.early().lengths().size());
                 block.varint(deliveries.records().size());
@@ -205,7 +208,8 @@ public final class QueueCodec {
         Records records = new Records(
                 PackedMapCodec.read(in, Records.NONE.leases()),
                 PackedMapCodec.read(in, Records.NONE.others()),
-                Reasons.of(readSet(in), empty.records().reasons().last()));
+                Reasons.of(readSet(in), empty.records().reasons().last()),
+                OptionIndex.NONE);
         ElementSizes sizes = new ElementSizes(PackedMapCodec.read(in, ElementSizes.NONE.bySequence()));
         return empty.withEarly(early).withLoaded(records).with(sizes);
     }
@@ -283,12 +287,14 @@ public final class QueueCodec {
                 ElementSizes.NONE,
                 false,
                 OrderingKeys.NONE,
-                DedupKeys.NONE);
+                DedupKeys.NONE,
+                DeliveryRecord.NO_DEADLINE);
         try {
             QueueState queue =
                     new QueueState(created, settings, head, tail, offered, polled, deliveries, deadLetters, origin);
             long size = packed ? block.varint() : 0;
             Reasons reasons = Reasons.of(SequenceSet.NONE, packed ? block.varint() : 0);
+            long owned = queue.isTemporary() ? block.varint() : DeliveryRecord.NO_DEADLINE;
             long runs = packed ? 0 : block.varint();
             long records = packed ? 0 : block.varint();
             long sizes = packed ? 0 : block.varint();
@@ -297,7 +303,16 @@ public final class QueueCodec {
             DedupKeys dedup = DedupKeys.NONE.shifted(keys > 0 ? block.varint() : 0);
             block.end();
             return new Header(
-                    queue.with(deliveries.paused(paused).with(dedup).with(reasons)), size, runs, records, sizes, keys);
+                    queue.with(deliveries
+                            .paused(paused)
+                            .ownedUntil(owned)
+                            .with(dedup)
+                            .with(reasons)),
+                    size,
+                    runs,
+                    records,
+                    sizes,
+                    keys);
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -2,6 +2,8 @@ package io.ngrid.node.state.queue;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.SequenceRange;
 import io.ngrid.node.collect.SequenceSet;
@@ -56,7 +58,12 @@ public final class QueueState {
             @Nullable String origin) {
         if (head < 1
                 || tail < head
-                || tail - head + deliveries.early().count() + deliveries.held().all() > settings.capacity()) {
+                || tail
+                                - head
+                                + deliveries.early().count()
+                                + deliveries.records().options().ranked()
+                                + deliveries.held().all()
+                        > settings.capacity()) {
             throw new IllegalStateException("queue " + settings.name() + " of capacity " + settings.capacity()
                     + " would have its head at " + head + " and its tail at " + tail + ", and "
                     + deliveries.held().all() + " elements in flight or waiting");
@@ -127,6 +134,24 @@ public final class QueueState {
         return deliveries.paused();
     }
 
+    /** Whether this is the state of a topic, which never has elements [Q36]. */
+    public boolean isTopic() {
+        return Names.isTopic(settings.name());
+    }
+
+    public boolean isTemporary() {
+        return Names.isTemporary(settings.name());
+    }
+
+    /** The log time at which the lease of a temporary queue ends [Q37]; {@link DeliveryRecord#NO_DEADLINE} for any other queue. */
+    public long ownerDeadline() {
+        return deliveries.ownerDeadline();
+    }
+
+    public QueueState ownedUntil(long deadline) {
+        return with(deliveries.ownedUntil(deadline));
+    }
+
     // ---- counts and limits
 
     /** The total number of elements offered. */
@@ -149,7 +174,15 @@ public final class QueueState {
 
     /** The number of ready elements. */
     public long size() {
+        return unranked() + options().ranked();
+    }
+
+    private long unranked() {
         return tail - head + deliveries.early().count();
+    }
+
+    private OptionIndex options() {
+        return deliveries.records().options();
     }
 
     /** The number of elements, including in-flight and delayed ones. */
@@ -208,13 +241,19 @@ public final class QueueState {
     }
 
     public boolean isBlocked() {
-        return isPaused() || (Boolean.TRUE.equals(settings.deliveries().strict()) && deliveries.isBusy());
+        return isPaused() || (isStrict() && deliveries.isBusy());
+    }
+
+    public boolean isStrict() {
+        return Boolean.TRUE.equals(settings.deliveries().strict());
     }
 
     /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
     public int maxDeliveries() {
         Integer limit = settings.deliveries().maxDeliveries();
-        return deadLetters == null ? 0 : limit == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : limit;
+        return deadLetters == null && !isTemporary()
+                ? 0
+                : limit == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : limit;
     }
 
     /**
@@ -245,9 +284,22 @@ public final class QueueState {
         return offered == Long.MAX_VALUE ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(offered + ttl);
     }
 
+    /** The log time at which an element expires, by its own time to live [Q39] or that of the queue. */
+    public long expiry(long sequence, DeliveryRecord record) {
+        return record.ttlExempt()
+                ? DeliveryRecord.NO_DEADLINE
+                : Math.min(expiry(sequence), record.options().expires());
+    }
+
+    /** The lowest element that is not in flight and whose own time to live ends by the given time; {@link Long#MAX_VALUE} if there is none. */
+    public long firstExpired(long time) {
+        Node<Long> first = options().expiries().ceiling(0, time);
+        return first == null ? Long.MAX_VALUE : first.key;
+    }
+
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
-        long end = deliveries.earliestDeadline();
+        long end = Math.min(deliveries.earliestDeadline(), options().expiries().aggregate());
         if (settings.deliveries().elementTtl() == null) {
             return end;
         }
@@ -337,6 +389,19 @@ public final class QueueState {
 
     /** The lowest ready sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */
     public long readyFrom(long sequence) {
+        return Math.min(unrankedFrom(sequence), options().rankedFrom(sequence));
+    }
+
+    public boolean isReady(long sequence) {
+        return sequence < tail && (unrankedFrom(sequence) == sequence || isRanked(sequence));
+    }
+
+    private boolean isRanked(long sequence) {
+        DeliveryRecord record = options().ranked() == 0 ? null : record(sequence);
+        return record != null && record.isRanked();
+    }
+
+    private long unrankedFrom(long sequence) {
         long early = deliveries.early().isEmpty()
                 ? Long.MAX_VALUE
                 : deliveries.early().ceiling(sequence);
@@ -346,7 +411,7 @@ public final class QueueState {
 
     /** Up to {@code max} ready sequences at or above the given one. */
     public List<Long> readyFrom(long sequence, long max) {
-        if (deliveries.early().isEmpty() || sequence >= head) {
+        if ((deliveries.early().isEmpty() && options().ranked() == 0) || sequence >= head) {
             long first = Math.min(Math.max(sequence, head), tail);
             return SequenceRange.of(first, Math.min(max, tail - first));
         }
@@ -362,12 +427,87 @@ public final class QueueState {
 
     /** The exclusive end of the consecutive ready sequences that include the given one. */
     public long runEnd(long ready) {
+        if (isRanked(ready)) {
+            return ready + 1;
+        }
         Node<Long> run = ready >= head ? null : deliveries.early().lengths().floor(ready);
         return run == null ? tail : run.key + run.value;
     }
 
-    /** The ready sequence at a zero-based position, or the tail if there are too few. */
+    /** Whether the delivery order differs from the order of sequences [Q38]. */
+    public boolean usesPriorities() {
+        return options().ranked() > 0 && !isStrict();
+    }
+
+    /** The first ready element in delivery order; {@link Long#MAX_VALUE} if there is none. */
+    public long nextToDeliver() {
+        if (!usesPriorities()) {
+            return readyFrom(0);
+        }
+        int priority = OfferOptions.MAX_PRIORITY;
+        while (countWith(priority) == 0) {
+            priority--;
+        }
+        return readyWith(priority, 0);
+    }
+
+    /** Up to {@code max} ready sequences in delivery order, from a zero-based position on. */
+    public List<Long> inDeliveryOrder(long position, int max) {
+        if (!usesPriorities()) {
+            return readyFrom(readyAt(position), max);
+        }
+        List<Long> found = new ArrayList<>();
+        long skip = position;
+        for (int priority = OfferOptions.MAX_PRIORITY; priority >= 0; priority--) {
+            long count = countWith(priority);
+            long next = skip == 0
+                    ? 0
+                    : priority == OfferOptions.DEFAULT_PRIORITY
+                            ? unrankedAt(skip)
+                            : options().byPriority().get(priority).at(skip);
+            for (long left = count - skip; left > 0 && found.size() < max; left--) {
+                next = readyWith(priority, next);
+                found.add(next++);
+            }
+            skip = Math.max(0, skip - count);
+        }
+        return found;
+    }
+
+    private long countWith(int priority) {
+        return priority == OfferOptions.DEFAULT_PRIORITY
+                ? unranked()
+                : options().byPriority().get(priority).count();
+    }
+
+    private long readyWith(int priority, long from) {
+        return priority == OfferOptions.DEFAULT_PRIORITY
+                ? unrankedFrom(from)
+                : options().byPriority().get(priority).ceiling(from);
+    }
+
+    /** The ready sequence at a zero-based position in the order of sequences, or the tail if there are too few. */
     public long readyAt(long position) {
+        if (options().ranked() == 0) {
+            return unrankedAt(position);
+        }
+        long low = 0;
+        long high = tail;
+        while (low < high) { // the highest sequence with at most so many ready elements below it
+            long middle = high - (high - low) / 2;
+            if (deliveries.early().countBelow(middle)
+                            + Math.max(0, middle - head)
+                            + options().rankedBelow(middle)
+                    <= position) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    private long unrankedAt(long position) {
         long early = deliveries.early().count();
         return position < early ? deliveries.early().at(position) : head + Math.min(position - early, tail - head);
     }
@@ -384,6 +524,20 @@ public final class QueueState {
                 created, settings, tail + count, tail + count, offered + count, polled, more, deadLetters, origin);
     }
 
+    /** Counts elements as offered, and as expired or dropped, without adding them [Q36]. */
+    public QueueState missed(int count, boolean expired) {
+        return new QueueState(
+                created,
+                settings,
+                head,
+                tail,
+                offered + count,
+                polled,
+                deliveries.counted(0, expired ? count : 0),
+                deadLetters,
+                origin);
+    }
+
     /** Appends elements that become ready at the given time. */
     public QueueState appendDelayed(int count, long end) {
         QueueState after = skip(count);
@@ -396,6 +550,9 @@ public final class QueueState {
 
     /** Removes consecutive ready elements with their records and sizes. */
     public QueueState withoutReady(long first, long count) {
+        if (isRanked(first)) {
+            return withoutHeld(first); // it forms a run of its own
+        }
         DeliveryState rest = deliveries;
         if (!rest.records().isEmpty()) {
             Node<DeliveryRecord> next = rest.records().ceiling(first);
@@ -409,12 +566,12 @@ public final class QueueState {
 
     /** Removes an element in any state, with its record and size. */
     public QueueState without(long sequence) {
-        return readyFrom(sequence) == sequence ? withoutReady(sequence, 1) : withoutHeld(sequence);
+        return isReady(sequence) ? withoutReady(sequence, 1) : withoutHeld(sequence);
     }
 
     /** Removes an element from the ready set and gives it a new record. */
     public QueueState taken(long sequence, DeliveryRecord record) {
-        return taken(sequence, 1, deliveries.with(sequence, record));
+        return isRanked(sequence) ? withHeld(sequence, record) : taken(sequence, 1, deliveries.with(sequence, record));
     }
 
     private QueueState taken(long first, long count, DeliveryState rest) {
@@ -429,6 +586,9 @@ public final class QueueState {
     /** Makes an element ready again at its original position [Q5]. */
     public QueueState ready(long sequence, DeliveryRecord record) {
         DeliveryState changed = deliveries.with(sequence, record);
+        if (record.isRanked()) {
+            return with(changed);
+        }
         if (sequence + 1 != head) {
             return with(changed.withEarly(changed.early().with(sequence, 1)));
         }
@@ -531,6 +691,7 @@ public final class QueueState {
         if (head < tail) {
             consumer.accept(head, tail - 1);
         }
+        options().byPriority().forEach(ranked -> ranges(ranked, consumer));
         if (deliveries.held().all() > 0) {
             deliveries.records().leases().forEachKeyRange(consumer::accept);
             deliveries.records().others().forEachKeyRange((first, last) -> heldRanges(first, last, consumer));
@@ -694,6 +855,43 @@ public final class QueueState {
                 : with(deliveries.with(key.active(), active.blocked()));
     }
 
+    /** Prepares for {@link #follower}. */
+    public QueueState withIndexedKeys() {
+        return with(deliveries.with(deliveries.ordering().indexed()));
+    }
+
+    /** The blocked element that can be leased behind the in-flight ones of an ordering key, or 0 [Q41]. */
+    public long follower(long orderingKey, long now) {
+        OrderingKeys.Key key = deliveries.ordering().get(orderingKey);
+        long next = key == null ? 0 : key.next(true);
+        DeliveryRecord record = key == null || next <= key.last() ? null : record(next);
+        return record != null && record.blockedOnlyFrom() <= now && expiry(next, record) > now ? next : 0;
+    }
+
+    /** Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. */
+    public QueueState withoutFollowers(long sequence, DeliveryRecord record) {
+        QueueState after = this;
+        for (long last = lastUnblocked(record); last > sequence; last = after.lastUnblocked(record)) {
+            DeliveryRecord lease = Objects.requireNonNull(after.record(last));
+            after = after.withHeld(last, lease.ready(lease.attempts() - 1).blocked());
+        }
+        return after;
+    }
+
+    private long lastUnblocked(DeliveryRecord record) {
+        OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
+        return key == null ? 0 : key.last();
+    }
+
+    /** Gives a held element the record with which it waits for its next delivery. It is blocked if it follows another lease [Q41]. */
+    public QueueState requeued(long sequence, DeliveryRecord record) {
+        OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
+        if (key != null && key.active() != sequence) {
+            return withHeld(sequence, record.blocked());
+        }
+        return record.status() == DeliveryRecord.Status.READY ? ready(sequence, record) : withHeld(sequence, record);
+    }
+
     /** Activates the next element of each ordering key that has lost its active element [Q27]. */
     public QueueState unblock(long now, boolean redrivenFirst) {
         if (deliveries.ordering().released().isEmpty()) {
@@ -707,7 +905,7 @@ public final class QueueState {
                 long due = record.deadline() == DeliveryRecord.NO_DEADLINE ? now : Math.max(now, record.deadline());
                 // The expiry scan has passed over blocked elements, so an expired one is left to the processing of
                 // deadlines.
-                boolean waits = due > now || (!record.ttlExempt() && expiry(sequence) <= now);
+                boolean waits = due > now || expiry(sequence, record) <= now;
                 after = waits
                         ? after.with(
                                 after.deliveries.with(sequence, record.waiting(DeliveryRecord.Status.DELAYED, due)))

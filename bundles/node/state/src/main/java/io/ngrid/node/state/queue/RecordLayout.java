@@ -1,5 +1,6 @@
 package io.ngrid.node.state.queue;
 
+import io.ngrid.api.OfferOptions;
 import io.ngrid.node.collect.RowLayout;
 import io.ngrid.node.collect.SequenceTree.Aggregator;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
@@ -22,7 +23,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
 
     @Override
     public int fields() {
-        return 10;
+        return 12;
     }
 
     /** The deadline is one of the aggregator's numbers. */
@@ -37,6 +38,11 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         row.number(record.receipt());
         row.string(record.node());
         row.number(record.orderingKey());
+        row.number(record.options().priority() ^ ElementOptions.NONE.priority()); // a column of zeros takes no space
+        row.number(
+                record.options().expires() == DeliveryRecord.NO_DEADLINE
+                        ? 0
+                        : record.options().expires());
         row.string(letter.reason().isEmpty() ? null : letter.reason());
         row.number(letter.reasonNumber());
         row.number(letter.time());
@@ -52,6 +58,11 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         long receipt = row.number();
         String node = row.string();
         long orderingKey = row.number();
+        long priority = row.number() ^ ElementOptions.NONE.priority();
+        long expires = row.number();
+        if (priority < 0 || priority > OfferOptions.MAX_PRIORITY) {
+            throw new IllegalArgumentException("unknown priority " + priority);
+        }
         DeadLetter letter = (flags & DEAD) == 0
                 ? null
                 : new DeadLetter(
@@ -69,13 +80,15 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
                 node,
                 (flags & TTL_EXEMPT) != 0,
                 letter,
-                orderingKey);
+                orderingKey,
+                ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires));
     }
 
     @Override
     public long bytes(DeliveryRecord record) {
         DeadLetter letter = record.deadLetter();
-        return letter == null ? 56 : 96 + (letter.reason().isEmpty() ? 0 : RowLayout.stringBytes(letter.reason()));
+        return (record.options().equals(ElementOptions.NONE) ? 64 : 88)
+                + (letter == null ? 0 : 40 + (letter.reason().isEmpty() ? 0 : RowLayout.stringBytes(letter.reason())));
     }
 
     /** The codes are stored, so never reuse one. */

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * The records of a queue's elements, by sequence. Those in flight are kept apart, so that the cost of using and listing leases does not
  * depend on the number of waiting elements. Immutable.
  */
-record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> others, Reasons reasons)
+record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> others, Reasons reasons, OptionIndex options)
         implements Iterable<Node<DeliveryRecord>> {
     private static final PackedMap<DeliveryRecord> EMPTY = new PackedMap<>(new RecordLayout());
 
-    static final Records NONE = new Records(EMPTY, EMPTY, Reasons.NONE);
+    static final Records NONE = new Records(EMPTY, EMPTY, Reasons.NONE, OptionIndex.NONE);
 
     int size() {
         return leases.size() + others.size();
@@ -26,7 +26,7 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
     }
 
     long memoryBytes() {
-        return leases.memoryBytes() + others.memoryBytes() + reasons.live().memoryBytes();
+        return leases.memoryBytes() + others.memoryBytes() + reasons.live().memoryBytes() + options.memoryBytes();
     }
 
     /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
@@ -66,7 +66,8 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
         return new Records(
                 changed(leases, true, sequence, before, after),
                 changed(others, false, sequence, before, after),
-                reasons.changed(before, after));
+                reasons.changed(before, after),
+                options.changed(sequence, before, after));
     }
 
     private static PackedMap<DeliveryRecord> changed(
@@ -82,7 +83,11 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
     }
 
     Records with(Reasons changed) {
-        return new Records(leases, others, changed);
+        return new Records(leases, others, changed, options);
+    }
+
+    Records with(OptionIndex changed) {
+        return new Records(leases, others, reasons, changed);
     }
 
     Records cleared() {
@@ -90,6 +95,6 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
     }
 
     Records editing(@Nullable Object editor) {
-        return new Records(leases.editing(editor), others.editing(editor), reasons);
+        return new Records(leases.editing(editor), others.editing(editor), reasons, options);
     }
 }

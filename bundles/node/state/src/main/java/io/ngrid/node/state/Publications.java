@@ -1,0 +1,141 @@
+package io.ngrid.node.state;
+
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.Names;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.PackedBodies;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.Result.Verdict;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Appends the offers to a topic to all of its matching subscriptions, or to none [Q36]. */
+public final class Publications {
+    /** What a copy counts at least towards the limit of an action, which thereby also bounds the number of copies. */
+    static final int MIN_COPY_BYTES = 64;
+
+    private final Execution execution;
+    private final QueueExecution queues;
+    private final long now;
+
+    Publications(Execution execution, QueueExecution queues, long now) {
+        this.execution = execution;
+        this.queues = queues;
+        this.now = now;
+    }
+
+    /** Whether a publication with the given headers enters a subscription. */
+    public static boolean matches(QueueState subscription, Map<String, String> headers) {
+        HeaderFilter filter = subscription.settings().deliveries().filter();
+        return filter == null || filter.matches(headers);
+    }
+
+    /** Publishes a valid offer that is no duplicate. */
+    Result publish(QueueState topic, QueueAction.OfferWith offer, Envelope envelope) {
+        QueueAction.OfferWith shared = new QueueAction.OfferWith(offer.queue(), offer.body(), null, offer.delayNanos());
+        Result rejection = copy(
+                topic,
+                envelope.headers(),
+                1,
+                offer.bytes(),
+                offer.delayNanos(),
+                subscription -> queues.keyed().add(subscription, shared, envelope, null) instanceof Result.Offered added
+                        && added.verdict() == Verdict.DONE);
+        if (rejection != null) {
+            return rejection;
+        }
+        UUID key = offer.dedupKey();
+        execution.store(topic, key == null ? topic.skip(1) : topic.skip(1).withDedupKey(key, topic.tail(), now));
+        return new Result.Offered(Verdict.DONE, topic.tail());
+    }
+
+    /** Publishes elements without options, all or none. Returns the rejection, or null. */
+    @Nullable
+    Result publish(QueueState topic, PackedBodies elements, long delay) {
+        Result rejection = copy(
+                topic,
+                Map.of(),
+                elements.count(),
+                elements.bytes(),
+                delay,
+                subscription -> append(subscription, elements, delay));
+        if (rejection == null) {
+            execution.store(topic, topic.skip(elements.count()));
+        }
+        return rejection;
+    }
+
+    private boolean append(QueueState subscription, PackedBodies elements, long delay) {
+        if (delay == 0 && queues.offerRun(subscription, elements)) {
+            return true;
+        }
+        List<byte[]> bodies =
+                IntStream.range(0, elements.count()).mapToObj(elements::get).toList();
+        if (!queues.offer(subscription, bodies, delay).isNoOp()) {
+            return true;
+        }
+        if (!subscription.isTemporary()) {
+            return false;
+        }
+        for (byte[] body : bodies) { // it keeps the newest ones
+            QueueState current = Objects.requireNonNull(
+                    execution.queue(subscription.settings().name()));
+            if (queues.offer(current, List.of(body), delay).isNoOp()) {
+                execution.store(current, current.missed(1, false));
+            }
+        }
+        return true;
+    }
+
+    /** @param append adds the elements to a subscription, or returns false without an effect if they do not fit */
+    private @Nullable Result copy(
+            QueueState topic,
+            Map<String, String> headers,
+            int count,
+            long bytes,
+            long delay,
+            Predicate<QueueState> append) {
+        List<QueueState> matching = execution.subscriptions(topic.settings().name());
+        matching.removeIf(subscription -> !matches(subscription, headers));
+        long total = execution.fanOut(Math.max(bytes, (long) count * MIN_COPY_BYTES) * matching.size());
+        if (total > DistributedTopic.MAX_FAN_OUT_BYTES) {
+            return Execution.rejected(
+                    Reason.NOT_ALLOWED,
+                    "publishing " + bytes + " bytes to the " + matching.size() + " matching subscriptions of topic "
+                            + name(topic) + " brings the copies of this call to " + total + " bytes, and the limit is "
+                            + DistributedTopic.MAX_FAN_OUT_BYTES
+                            + ". Publish smaller or fewer elements, or filter the subscriptions");
+        }
+        Execution.Savepoint before = execution.savepoint();
+        for (QueueState subscription : matching) {
+            boolean expires = subscription.ttlNanos() > 0 && delay >= subscription.ttlNanos();
+            if (!expires && append.test(subscription)) {
+                continue;
+            }
+            if (!expires && !subscription.isTemporary()) {
+                execution.rollBack(before);
+                return Execution.rejected(
+                        Reason.SUBSCRIPTION_FULL,
+                        "subscription " + subscription.settings().name() + " of topic " + name(topic) + " is full with "
+                                + subscription.totalSize()
+                                + " elements, so no subscription got the publication. Consume, purge or delete it, raise its capacity, or set its full.policy to drop-oldest");
+            }
+            execution.store(subscription, subscription.missed(count, expires));
+        }
+        execution.markUsed();
+        return null;
+    }
+
+    private static String name(QueueState topic) {
+        return Names.unqualified(topic.settings().name());
+    }
+}

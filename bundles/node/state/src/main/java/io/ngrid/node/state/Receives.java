@@ -1,0 +1,144 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Leases the elements of one receive: the next ones, chosen ones [Q40], or those that follow other deliveries [Q41]. Used once. */
+final class Receives {
+    private final Execution execution;
+    private final DeliveryExecution deliveries;
+    private final long now;
+    private final List<Long> sequences = new ArrayList<>();
+    private final List<Long> attempts = new ArrayList<>();
+    private int redelivered;
+
+    /** Whether an element that must be delivered alone has ended the receive. */
+    private boolean ended;
+
+    Receives(Execution execution, DeliveryExecution deliveries, long now) {
+        this.execution = execution;
+        this.deliveries = deliveries;
+        this.now = now;
+    }
+
+    Result execute(DeliveryAction.Receive action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null || !isValid(action, action.max())) {
+            return rejection(queue, action, action.max());
+        }
+        if (queue.available() == 0) {
+            return Result.Received.NOTHING;
+        }
+        QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
+        while (after.size() > 0 && hasRoom(action.max())) {
+            after = lease(after, after.nextToDeliver(), action);
+        }
+        return result(queue, action.max() == 1 ? after : after.editing(null));
+    }
+
+    Result execute(DeliveryAction.ReceiveChosen action) {
+        QueueState queue = execution.queue(action.queue());
+        int max = action.sequences().size();
+        if (queue == null || !isValid(action, max)) {
+            return rejection(queue, action, max);
+        }
+        QueueState after = queue;
+        for (long sequence : queue.isBlocked() ? List.<Long>of() : action.sequences()) {
+            if (hasRoom(max) && after.isReady(sequence) && (!queue.isStrict() || after.readyFrom(0) == sequence)) {
+                after = lease(after, sequence, action);
+            }
+        }
+        return result(queue, after);
+    }
+
+    Result execute(DeliveryAction.ReceiveFollowing action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null || !isValid(action, action.max())) {
+            return rejection(queue, action, action.max());
+        }
+        if (queue.isBlocked() || queue.origin() != null) {
+            return Result.Received.NOTHING;
+        }
+        QueueState after = queue.withIndexedKeys();
+        TreeMap<Long, Long> keysByFollower = new TreeMap<>();
+        for (DeliveryRef held : action.held()) {
+            DeliveryRecord lease = deliveries.validLease(queue, held.created(), held.sequence(), held.receipt());
+            if (lease != null && lease.orderingKey() != 0 && held.queue().equals(action.queue())) {
+                addFollower(after, lease.orderingKey(), keysByFollower);
+            }
+        }
+        while (!keysByFollower.isEmpty() && hasRoom(action.max())) {
+            Map.Entry<Long, Long> next = keysByFollower.pollFirstEntry();
+            after = lease(after, next.getKey(), action);
+            addFollower(after, next.getValue(), keysByFollower);
+        }
+        return result(queue, after);
+    }
+
+    private void addFollower(QueueState queue, long key, Map<Long, Long> keysByFollower) {
+        long follower = queue.follower(key, now);
+        if (follower != 0 && !isDeliveredAlone(queue, queue.record(follower))) {
+            keysByFollower.put(follower, key);
+        }
+    }
+
+    private static boolean isValid(DeliveryAction.Leasing action, int max) {
+        return max > 0 && action.leaseNanos() > 0 && action.leaseNanos() <= DeliveryAction.MAX_LEASE_NANOS;
+    }
+
+    private static Result rejection(@Nullable QueueState queue, DeliveryAction.Leasing action, int max) {
+        return queue == null
+                ? Execution.unknownQueue(action.queue())
+                : Execution.invalid("a receive of " + max + " elements for " + action.leaseNanos() + " ns");
+    }
+
+    private boolean hasRoom(int max) {
+        return !ended && sequences.size() < Math.min(max, DeliveryExecution.MAX_RECEIVE);
+    }
+
+    private QueueState lease(QueueState queue, long sequence, DeliveryAction.Leasing action) {
+        DeliveryRecord before = queue.record(sequence);
+        ended = isDeliveredAlone(queue, before);
+        if (ended && !sequences.isEmpty()) {
+            return queue;
+        }
+        long end = execution.expiry().leaseDeadline(Deadlines.roundUp(now + action.leaseNanos()));
+        DeliveryRecord record = DeliveryRecord.inFlight(before, receipt(queue), end, execution.caller());
+        sequences.add(sequence);
+        attempts.add((long) record.attempts());
+        redelivered += record.attempts() > 1 ? 1 : 0;
+        return before != null && before.status() == DeliveryRecord.Status.BLOCKED
+                ? queue.withHeld(sequence, record)
+                : queue.taken(sequence, record);
+    }
+
+    private static long receipt(QueueState queue) {
+        return queue.totals().receipts() + 1;
+    }
+
+    /**
+     * An element that may be crashing its consumer is delivered alone, so that it does not use up the attempts of
+     * others [Q10].
+     */
+    private static boolean isDeliveredAlone(QueueState queue, @Nullable DeliveryRecord before) {
+        int limit = queue.maxDeliveries();
+        return limit > 0 && before != null && before.attempts() > 0 && 2L * before.attempts() >= limit;
+    }
+
+    private Result result(QueueState queue, QueueState after) {
+        if (sequences.isEmpty()) {
+            return Result.Received.NOTHING;
+        }
+        execution.store(queue, after.received(redelivered));
+        return new Result.Received(queue.created(), receipt(queue), sequences, attempts);
+    }
+}

@@ -1,0 +1,85 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.api.OfferOptions;
+import io.ngrid.node.collect.PackedMap;
+import io.ngrid.node.collect.RowLayout;
+import io.ngrid.node.collect.SequenceSet;
+import io.ngrid.node.collect.SequenceTree.Aggregator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds elements by their {@link ElementOptions}. Derived from the records; immutable.
+ *
+ * @param byPriority the {@linkplain DeliveryRecord#isRanked ranked} elements of each priority. They are not among the queue's runs, so the
+ *     next element of the default priority is found without passing over them
+ * @param ranked their number
+ * @param expiries the {@linkplain DeliveryRecord#removalTime removal time} of each element that has one
+ */
+record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> expiries, long memoryBytes) {
+    static final OptionIndex NONE = new OptionIndex(
+            Collections.nCopies(OfferOptions.MAX_PRIORITY + 1, SequenceSet.NONE),
+            0,
+            new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))),
+            0);
+
+    /** Accounts for a change of a record. */
+    OptionIndex changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+        OptionIndex index = this;
+        if (before != null && before.isRanked()) {
+            index = index.withRank(before.options().priority(), sequence, false);
+        }
+        if (after != null && after.isRanked()) {
+            index = index.withRank(after.options().priority(), sequence, true);
+        }
+        long from = before == null ? DeliveryRecord.NO_DEADLINE : before.removalTime();
+        long to = after == null ? DeliveryRecord.NO_DEADLINE : after.removalTime();
+        if (from == to) {
+            return index;
+        }
+        PackedMap<Long> moved =
+                to == DeliveryRecord.NO_DEADLINE ? expiries.without(sequence) : expiries.with(sequence, to);
+        return new OptionIndex(
+                index.byPriority,
+                index.ranked,
+                moved,
+                index.memoryBytes + moved.memoryBytes() - expiries.memoryBytes());
+    }
+
+    private OptionIndex withRank(int priority, long sequence, boolean present) {
+        SequenceSet old = byPriority.get(priority);
+        SequenceSet changed = present ? old.with(sequence, 1) : old.without(sequence, 1);
+        List<SequenceSet> sets = new ArrayList<>(byPriority);
+        sets.set(priority, changed);
+        return new OptionIndex(
+                sets, ranked + (present ? 1 : -1), expiries, memoryBytes + changed.memoryBytes() - old.memoryBytes());
+    }
+
+    /** The lowest ranked sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */
+    long rankedFrom(long sequence) {
+        long lowest = Long.MAX_VALUE;
+        for (int priority = 0; ranked > 0 && priority < byPriority.size(); priority++) {
+            lowest = Math.min(lowest, byPriority.get(priority).ceiling(sequence));
+        }
+        return lowest;
+    }
+
+    long rankedBelow(long sequence) {
+        return byPriority.stream().mapToLong(set -> set.countBelow(sequence)).sum();
+    }
+
+    /** Disregards the memory, which depends on the packing. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof OptionIndex that
+                && byPriority.equals(that.byPriority)
+                && expiries.equals(that.expiries);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * byPriority.hashCode() + expiries.hashCode();
+    }
+}
