@@ -320,6 +320,19 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
+     * Continues the ownership of a temporary queue whose node has stopped.
+     *
+     * @param name the name of the queue
+     * @param codec the codec for the elements
+     * @param <E> the type of the elements
+     * @return its ownership, which is not {@linkplain TemporaryQueue#isOpen open} if the lease has expired meanwhile
+     * @since 1.5
+     */
+    default <E> TemporaryQueue<E> resumeTemporaryQueue(String name, Codec<E> codec) {
+        throw new UnsupportedOperationException("resumeTemporaryQueue");
+    }
+
+    /**
      * Applies acknowledgements, offers and map updates as one atomic operation. Either all parts are applied, in the
      * given order and in a single log entry, or none is. A worker that acknowledges its input and writes its output
      * this way processes each element exactly once, even if a process or node fails:

@@ -1,5 +1,6 @@
 package io.ngrid.api;
 
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -59,6 +60,17 @@ public final class Names {
      */
     public static String ofTopic(String topic) {
         return TOPIC + check("topic", topic);
+    }
+
+    /**
+     * Returns the name of a {@link TemporaryQueue}.
+     *
+     * @param id its random ID
+     * @return {@code temporary:ID}
+     * @since 1.5
+     */
+    public static String ofTemporary(UUID id) {
+        return TEMPORARY + id;
     }
 
     /**

@@ -4,33 +4,44 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.SingletonRegistration;
+import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.lock.LockScope;
 import io.ngrid.node.client.map.ClusterMap;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ClusterQueue;
+import io.ngrid.node.client.topic.ClusterTopic;
+import io.ngrid.node.client.topic.TemporaryQueues;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The node as one application sees it. Getters read the state that the engine last published; operations are submitted to its event loop. */
@@ -41,11 +52,13 @@ class NodeHandle implements NGridNode {
     final NodeParts parts;
     private final Application application;
     private final LockScope locks;
+    private final TemporaryQueues.Scope temporaries;
 
     NodeHandle(NodeParts parts, Application application, String bundle) {
         this.parts = parts;
         this.application = application;
         this.locks = parts.locks.scope(bundle);
+        this.temporaries = parts.temporaries.new Scope(this, bundle);
     }
 
     public final NodeStatus status() {
@@ -100,7 +113,17 @@ class NodeHandle implements NGridNode {
 
     @Override
     public List<QueueSettings> queues() {
-        return parts.engine.queues();
+        return parts.engine.queues().stream()
+                .filter(queue -> !Names.isTopic(queue.name()) && !Names.isTemporary(queue.name()))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    @Override
+    public List<TopicSettings> topics() {
+        return parts.engine.queues().stream()
+                .filter(queue -> Names.isTopic(queue.name()))
+                .map(Topics::fromQueue)
+                .toList();
     }
 
     @Override
@@ -117,6 +140,27 @@ class NodeHandle implements NGridNode {
     public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
         parts.codecs.add("queue", settings.name(), codec);
         return new ClusterQueue<>(settings, codec, parts.client, parts.timeoutNanos, parts.workers::add, application);
+    }
+
+    @Override
+    public <E> DistributedTopic<E> topic(String name, Codec<E> codec) {
+        return topic(TopicSettings.of(name, codec.name()), codec);
+    }
+
+    @Override
+    public <E> DistributedTopic<E> topic(TopicSettings settings, Codec<E> codec) {
+        return new ClusterTopic<>(settings, codec, this, parts.client, parts.definitions, temporaries);
+    }
+
+    @Override
+    public <E> TemporaryQueue<E> temporaryQueue(Codec<E> codec) {
+        return temporaries.create(
+                DeliverySettings.UNSET.withCapacityBytes(TemporaryQueue.DEFAULT_CAPACITY_BYTES), codec);
+    }
+
+    @Override
+    public <E> TemporaryQueue<E> resumeTemporaryQueue(String name, Codec<E> codec) {
+        return temporaries.resume(name, codec);
     }
 
     @Override
@@ -160,24 +204,12 @@ class NodeHandle implements NGridNode {
 
     @Override
     public void createQueue(QueueSettings settings) {
-        application
-                .audit()
-                .run(
-                        "queue-create",
-                        settings.name(),
-                        "defined",
-                        () -> parts.definitions.define(new CatalogAction.DefineQueue(settings, false)));
+        define("queue-create", settings.name(), "defined", new CatalogAction.DefineQueue(settings, false));
     }
 
     @Override
     public void changeQueue(QueueSettings settings) {
-        application
-                .audit()
-                .run(
-                        "queue-set",
-                        settings.name(),
-                        "changed",
-                        () -> parts.definitions.define(new CatalogAction.DefineQueue(settings, true)));
+        define("queue-set", settings.name(), "changed", new CatalogAction.DefineQueue(settings, true));
     }
 
     @Override
@@ -186,36 +218,41 @@ class NodeHandle implements NGridNode {
     }
 
     @Override
+    public void createTopic(TopicSettings settings) {
+        define(
+                "topic-create",
+                settings.name(),
+                "defined",
+                new CatalogAction.DefineQueue(Topics.asQueue(settings), false));
+    }
+
+    @Override
+    public void changeTopic(TopicSettings settings) {
+        define("topic-set", settings.name(), "changed", new CatalogAction.DefineQueue(Topics.asQueue(settings), true));
+    }
+
+    @Override
+    public void deleteTopic(String name, boolean force) {
+        application.audit().run("topic-delete", name, "deleted", () -> parts.definitions.deleteTopic(name, force));
+    }
+
+    @Override
     public void createMap(MapSettings settings) {
-        application
-                .audit()
-                .run(
-                        "map-create",
-                        settings.name(),
-                        "defined",
-                        () -> parts.definitions.define(new CatalogAction.DefineMap(settings, false)));
+        define("map-create", settings.name(), "defined", new CatalogAction.DefineMap(settings, false));
     }
 
     @Override
     public void changeMap(MapSettings settings) {
-        application
-                .audit()
-                .run(
-                        "map-set",
-                        settings.name(),
-                        "changed",
-                        () -> parts.definitions.define(new CatalogAction.DefineMap(settings, true)));
+        define("map-set", settings.name(), "changed", new CatalogAction.DefineMap(settings, true));
     }
 
     @Override
     public void deleteMap(String name, boolean force) {
-        application
-                .audit()
-                .run(
-                        "map-delete",
-                        name,
-                        "deleted",
-                        () -> parts.definitions.define(new CatalogAction.DeleteMap(name, force)));
+        define("map-delete", name, "deleted", new CatalogAction.DeleteMap(name, force));
+    }
+
+    private void define(String operation, String name, String result, Action action) {
+        application.audit().run(operation, name, result, () -> parts.definitions.define(action));
     }
 
     @Override

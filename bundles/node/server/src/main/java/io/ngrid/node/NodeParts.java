@@ -9,6 +9,7 @@ import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.lock.LeaseClock;
 import io.ngrid.node.client.lock.NodeLocks;
 import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.management.ManagementAgent;
@@ -35,6 +36,7 @@ final class NodeParts {
     final CatalogClient definitions;
     final AtomicSteps steps;
     final NodeLocks locks;
+    final TemporaryQueues temporaries;
     final Backups backups;
     final CallbackExecutor callbacks;
     final ListenerThreads listenerThreads;
@@ -66,6 +68,7 @@ final class NodeParts {
         this.definitions = new CatalogClient(client, timeoutNanos);
         this.steps = new AtomicSteps(client, timeoutNanos);
         this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, new LeaseClock());
+        this.temporaries = new TemporaryQueues(config.nodeId(), client, timeoutNanos, listenerThreads);
         this.management = new ManagementAgent(config, engine, locks::overdueSingletons);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
@@ -106,6 +109,7 @@ final class NodeParts {
         locks.beginStoppingSingletons();
         workers.closeAll();
         locks.close();
+        temporaries.close();
         management.close();
         engine.close();
         callbacks.close();

@@ -2,6 +2,7 @@ package io.ngrid.node;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.Names;
 import io.ngrid.node.backup.json.ObjectRenderer;
 import java.util.HashSet;
 import java.util.List;
@@ -21,13 +22,18 @@ final class OpenCodecs {
 
     synchronized void add(String kind, String name, Codec<?> codec) {
         if (codec != Codecs.bytes() && codec != Codecs.string()) {
-            open.computeIfAbsent(codec, key -> new HashSet<>()).add(kind + " " + name);
+            open.computeIfAbsent(codec, key -> new HashSet<>()).add(key(kind, name));
         }
+    }
+
+    /** Temporary queues share one key, because their names are never reused. */
+    private static String key(String kind, String name) {
+        return Names.isTemporary(name) ? "temporary" : kind + " " + name;
     }
 
     /** Decodes on the calling thread, since decoding can run application code. */
     Optional<String> describe(String kind, String name, String codecName, byte[] body) {
-        for (Codec<?> codec : candidates(kind + " " + name)) {
+        for (Codec<?> codec : candidates(key(kind, name))) {
             try {
                 String json = codec.name().equals(codecName)
                         ? ObjectRenderer.of(codec.decode(body.clone()), MAX_LENGTH)

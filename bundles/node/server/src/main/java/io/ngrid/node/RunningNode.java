@@ -264,6 +264,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     @Override
     public void closeLocks(String bundle) {
         parts.locks.bundleStopped(bundle);
+        parts.temporaries.bundleStopped(bundle);
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
@@ -12,8 +15,9 @@ import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Administrative operations that explicitly create, change, delete and inspect queues and maps. */
+/** Administrative operations that explicitly create, change, delete and inspect queues, topics and maps. */
 public final class CatalogClient {
 
     private final GridClient client;
@@ -31,6 +35,45 @@ public final class CatalogClient {
      */
     public void deleteQueue(String name, boolean force) {
         define(new CatalogAction.DeleteQueue(name, legacyDeadLetterQueue(name), force));
+    }
+
+    /** See {@link io.ngrid.api.NGridNode#deleteTopic}. */
+    public void deleteTopic(String name, boolean force) {
+        Failures.requireLevel(client, client.level(), FeatureLevel.TOPICS, "topics");
+        define(new CatalogAction.DeleteQueue(Names.ofTopic(name), "", force));
+    }
+
+    /** Creates a queue with the given topic and filter, or sets these two in an existing queue and keeps its other settings. */
+    public void subscribe(QueueSettings requested) {
+        QueueSettings existing = settings(requested.name());
+        if (existing == null) {
+            try {
+                define(new CatalogAction.DefineQueue(requested, false));
+                return;
+            } catch (ConfigurationException conflict) {
+                existing = settings(requested.name()); // another node may have created it meanwhile
+                if (existing == null) {
+                    throw conflict;
+                }
+            }
+        }
+        DeliverySettings from = existing.deliveries();
+        DeliverySettings to = requested.deliveries();
+        if (from.topic() != null && !from.topic().equals(to.topic())) {
+            throw new ConfigurationException("queue " + existing.name() + " subscribes to topic " + from.topic()
+                    + ", so it cannot be a subscription of topic " + to.topic() + ": choose another name");
+        }
+        QueueSettings changed = existing.with(from.withTopic(to.topic()).withFilter(to.filter()));
+        if (!changed.equals(existing)) {
+            define(new CatalogAction.DefineQueue(changed, true));
+        }
+    }
+
+    private @Nullable QueueSettings settings(String queue) {
+        GridClient.ReadResult read = ClusterCalls.read(client, new Query.QueueInfo(queue), timeoutNanos);
+        return read.isUnknownName()
+                ? null
+                : Failures.expect(Answer.Queue.class, read).settings();
     }
 
     /** Proposes a definition or deletion, and waits for its result. */

@@ -12,10 +12,10 @@ public interface ListenerHost {
     /** The workers on queues that were opened through this node, each owned by the class of its listener. */
     Workers<Class<?>> workers();
 
-    /** Returns the same node, with all its interfaces, whose locks and singletons belong to a bundle. */
+    /** Returns the same node, with all its interfaces, whose locks, singletons and temporary queues belong to a bundle. */
     NGridNode withLocksOf(String bundle);
 
-    /** Stops the singletons of a bundle, and notifies the holders of its locks, which are no longer renewed. */
+    /** Stops the singletons of a bundle, deletes its temporary queues, and notifies the holders of its locks, which are no longer renewed. */
     void closeLocks(String bundle);
 
     /** Tells all singletons to stop, and refuses new ones. Does not wait. */

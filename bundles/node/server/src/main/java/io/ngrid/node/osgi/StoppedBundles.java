@@ -18,7 +18,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Closes the listeners, consumers, singletons and locks that a stopped bundle left on the {@link NGridNode} service.
+ * Closes the listeners, consumers, singletons, locks and temporary queues that a stopped bundle left on the {@link NGridNode} service.
  */
 @Component(
         service = {},

@@ -1,6 +1,7 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
@@ -98,6 +99,10 @@ final class SettingsCompatibility {
 
     /** Whether the request would be a no-op. */
     static boolean isSatisfied(QueueSettings existing, QueueSettings requested) {
+        if (Names.isTemporary(existing.name())) { // only its owner determines the other settings [Q37]
+            return codecDifference(existing, requested) == null
+                    && existing.classes().size() >= requested.classes().size();
+        }
         return difference(existing, requested) == null
                 && merge(existing, requested).equals(existing);
     }

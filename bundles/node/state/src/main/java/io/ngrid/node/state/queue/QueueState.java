@@ -164,6 +164,11 @@ public final class QueueState {
         return polled;
     }
 
+    /** The total number of elements that left without being polled or acknowledged, and did not expire. */
+    public long discarded() {
+        return offered - polled - totals().acked() - totals().expired() - totalSize();
+    }
+
     public Totals totals() {
         return deliveries.totals();
     }

@@ -1,0 +1,225 @@
+package io.ngrid.node.client.topic;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TemporaryQueue;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.callback.TaskTimer;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, renews and deletes the temporary queues that the applications of one node own [Q37]. Thread-safe. */
+public final class TemporaryQueues implements AutoCloseable {
+    private static final long LEASE_NANOS = TemporaryQueue.LEASE.toNanos();
+
+    /** An owner thus survives an outage of five sixths of its lease. */
+    private static final long RENEWAL_NANOS = LEASE_NANOS / 6;
+
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A stopping node does not wait longer for deletions, because the leases expire anyway. */
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int NAMES_PER_RENEWAL = 1_000;
+
+    final GridClient client;
+    final long timeoutNanos;
+    final ListenerThreads listenerThreads;
+    private final TaskTimer timer;
+    private final Set<OwnedQueue<?>> owned = ConcurrentHashMap.newKeySet();
+
+    // Guarded by this.
+    private boolean scheduled;
+    private boolean closed;
+
+    private volatile long renewalDue;
+
+    public TemporaryQueues(NodeId node, GridClient client, long timeoutNanos, ListenerThreads listenerThreads) {
+        this.client = client;
+        this.timeoutNanos = timeoutNanos;
+        this.listenerThreads = listenerThreads;
+        this.timer = new TaskTimer("ngrid-" + node + "-temporary-queues");
+    }
+
+    /** The temporary queues of one application. */
+    public final class Scope {
+        private final NGridNode node;
+        private final String bundle;
+
+        /**
+         * Creates a scope.
+         *
+         * @param node opens queues on behalf of the application
+         * @param bundle the name of its bundle; empty in plain Java
+         */
+        public Scope(NGridNode node, String bundle) {
+            this.node = node;
+            this.bundle = bundle;
+        }
+
+        /**
+         * Creates a temporary queue.
+         *
+         * @param deliveries its capacity in bytes and, for a subscription, its topic and filter
+         */
+        public <E> TemporaryQueue<E> create(DeliverySettings deliveries, Codec<E> codec) {
+            QueueSettings opened = QueueSettings.of(Names.ofTemporary(UUID.randomUUID()), codec.name());
+            QueueSettings settings = opened.with(deliveries)
+                    .withCapacity(TemporaryQueue.CAPACITY)
+                    .withFullPolicy(deliveries.topic() == null ? FullPolicy.REJECT : FullPolicy.DROP_OLDEST);
+            write(Result.Done.class, new CatalogAction.CreateTemporary(settings, LEASE_NANOS));
+            return own(opened, codec);
+        }
+
+        /** See {@link NGridNode#resumeTemporaryQueue}. */
+        public <E> TemporaryQueue<E> resume(String name, Codec<E> codec) {
+            QueueSettings opened = QueueSettings.of(name, codec.name());
+            if (!Names.isTemporary(name)) {
+                throw new IllegalArgumentException("queue " + name + " is not temporary, so it has no owner");
+            }
+            boolean exists = write(Result.Count.class, new CatalogAction.RenewTemporary(List.of(name), LEASE_NANOS))
+                            .value()
+                    > 0;
+            OwnedQueue<E> queue = own(opened, codec);
+            if (!exists) {
+                queue.lose();
+            }
+            return queue;
+        }
+
+        private <E> OwnedQueue<E> own(QueueSettings opened, Codec<E> codec) {
+            OwnedQueue<E> queue = new OwnedQueue<>(TemporaryQueues.this, node.queue(opened, codec), bundle);
+            add(queue);
+            return queue;
+        }
+    }
+
+    private <T extends Result> T write(Class<T> type, Action action) {
+        Failures.requireLevel(client, client.level(), FeatureLevel.TOPICS, "temporary queues");
+        return Failures.expect(type, ClusterCalls.write(client, action, timeoutNanos));
+    }
+
+    private synchronized void add(OwnedQueue<?> queue) {
+        if (closed) {
+            throw new NodeClosedException("the node is closing; queue " + queue.name() + " ends with its lease");
+        }
+        if (!scheduled) {
+            renewalDue = System.nanoTime() + RENEWAL_NANOS;
+            timer.schedule(CHECK_NANOS, this::check);
+            scheduled = true;
+        }
+        owned.add(queue);
+    }
+
+    /** Stops renewing a queue. Returns false if that had already happened. */
+    boolean remove(OwnedQueue<?> queue) {
+        return owned.remove(queue);
+    }
+
+    private void check() {
+        try {
+            if (System.nanoTime() - renewalDue >= 0) {
+                renew();
+            }
+            GridState state = client.state();
+            if (state != null) {
+                owned.forEach(queue -> queue.check(state));
+            }
+        } finally {
+            reschedule();
+        }
+    }
+
+    private synchronized void reschedule() {
+        if (owned.isEmpty()) {
+            scheduled = false;
+        } else {
+            timer.schedule(CHECK_NANOS, this::check);
+        }
+    }
+
+    /** Does not wait for the results. A pending renewal is resent to a new leader, and the next one replaces one that fails. */
+    private void renew() {
+        List<String> names = owned.stream().map(OwnedQueue::name).toList();
+        for (int from = 0; from < names.size(); from += NAMES_PER_RENEWAL) {
+            List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_RENEWAL));
+            var unused = client.write(new CatalogAction.RenewTemporary(some, LEASE_NANOS), LEASE_NANOS);
+        }
+        renewalDue = System.nanoTime() + RENEWAL_NANOS;
+    }
+
+    /** Deletes a queue, and waits unless the current thread must not block. */
+    void delete(OwnedQueue<?> queue) {
+        CompletableFuture<?> deletion = startDeletion(queue);
+        if (!client.onCallbackThread()) {
+            await(deletion, timeoutNanos);
+        }
+    }
+
+    private CompletableFuture<?> startDeletion(OwnedQueue<?> queue) {
+        try {
+            CompletableFuture<?> call =
+                    client.write(new CatalogAction.DeleteQueue(queue.name(), "", true), LEASE_NANOS);
+            client.awaited(call);
+            return call;
+        } catch (NotExecutedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static void await(CompletableFuture<?> deletion, long nanos) {
+        try {
+            deletion.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The queue is no longer renewed, so it is deleted when its lease expires.
+        }
+    }
+
+    /** Deletes the queues of a bundle that has stopped, without waiting. */
+    public void bundleStopped(String bundle) {
+        var unused = deleteAll(bundle::equals);
+    }
+
+    private CompletableFuture<@Nullable Void> deleteAll(Predicate<String> bundles) {
+        return CompletableFuture.allOf(owned.stream()
+                .filter(queue -> bundles.test(queue.bundle) && queue.release())
+                .map(this::startDeletion)
+                .toArray(CompletableFuture[]::new));
+    }
+
+    /** Deletes the queues of plain Java. Those of bundles remain, so that the next node of the container can resume them. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        timer.close();
+        await(deleteAll(String::isEmpty), CLOSE_NANOS);
+        owned.forEach(OwnedQueue::release);
+    }
+}
