@@ -88,6 +88,14 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
                 name = "dedup.window",
                 description = "How long the deduplication key of an offer is remembered, such as 1h.")
         String dedup_window() default "5m";
+
+        @AttributeDefinition(required = false, description = "Name of the topic that this queue subscribes to.")
+        String topic() default "";
+
+        @AttributeDefinition(
+                required = false,
+                description = "Publications of the topic that enter this queue, such as region=eu|us, type=order.")
+        String filter() default "all";
     }
 
     @Activate

@@ -41,7 +41,8 @@ class EtcFilesTest {
     /** Base content that keeps each file valid and prevents File Install from treating it as a typed file. */
     private static final Map<String, String> BASE_CONTENT = Map.of(
             "node", "# A node\noperation.timeout = 10s\n",
-            "queue", "name = x\ncodec = kryo\n",
+            "queue", "name = x\ncodec = kryo\ntopic = t\n",
+            "topic", "name = x\ncodec = kryo\n",
             "map", "name = x\nkey.codec = kryo\nvalue.codec = kryo\n");
 
     @TempDir
@@ -129,7 +130,9 @@ class EtcFilesTest {
 
     private static Object parse(String kind, ConfigFile file) throws ReflectiveOperationException {
         if (!kind.equals("node")) {
-            return kind.equals("queue") ? Settings.QUEUE.read(file) : Settings.MAP.read(file);
+            return Map.of("queue", Settings.QUEUE, "topic", Settings.TOPIC, "map", Settings.MAP)
+                    .get(kind)
+                    .read(file);
         }
         Method parse = Class.forName("io.ngrid.node.osgi.NodeSettings").getDeclaredMethod("parse", ConfigFile.class);
         parse.setAccessible(true);

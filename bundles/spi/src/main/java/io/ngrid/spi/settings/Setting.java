@@ -52,6 +52,7 @@ public final class Setting<S, T> {
     private String member;
     private String label;
     private boolean hasOption;
+    private @Nullable String required;
     private int level;
     private int flag;
 
@@ -111,6 +112,17 @@ public final class Setting<S, T> {
     Setting<S, T> withOption() {
         hasOption = true;
         return this;
+    }
+
+    /** Names another setting without which this one has no effect. */
+    Setting<S, T> requiring(String otherKey) {
+        required = otherKey;
+        return this;
+    }
+
+    @Nullable
+    String required() {
+        return required;
     }
 
     Setting<S, T> fromLevel(int featureLevel) {

@@ -6,6 +6,7 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.SettingsTable.CodecKeys;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares every setting of queues and maps. Files, commands, the console, exports, the binary encoding and all
+ * Declares every setting of queues, topics and maps. Files, commands, the console, exports, the binary encoding and all
  * comparisons of settings use these tables.
  *
  * <p>Feature levels are numbers here, because {@code services} embeds this package without {@code FeatureLevel}. The
@@ -25,6 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Settings {
     private static final List<String> OWN_CODECS = List.of("string", "bytes", "json", "kryo");
+
+    private static final Value<Duration> DEDUP_WINDOW = Value.duration("1s", "366d");
+
+    /** A filter on the publications of a topic. */
+    public static final Value<HeaderFilter> FILTER = Value.text(
+                    "all, or conditions on headers such as region=eu|us, type=order")
+            .map(HeaderFilter::parse);
 
     /** The settings of a queue. */
     public static final SettingsTable<QueueSettings> QUEUE = new SettingsTable<>(
@@ -110,7 +118,7 @@ public final class Settings {
                     delivery(
                                     "dedup.window",
                                     Duration.class,
-                                    Value.duration("1s", "366d"),
+                                    DEDUP_WINDOW,
                                     DeliverySettings::dedupWindow,
                                     DeliverySettings::withDedupWindow)
                             .described("How long the deduplication key of an offer is remembered, such as 1h.")
@@ -141,16 +149,40 @@ public final class Settings {
                     delivery(
                                     "filter",
                                     HeaderFilter.class,
-                                    Value.text("all, or conditions on headers such as region=eu|us, type=order")
-                                            .map(HeaderFilter::parse),
+                                    FILTER,
                                     DeliverySettings::filter,
                                     DeliverySettings::withFilter)
                             .described(
                                     "Publications of the topic that enter this queue, such as region=eu|us, type=order.")
                             .byDefault(HeaderFilter.ALL)
+                            .requiring("topic")
                             .withOption()
                             .fromLevel(10)
                             .storedAtBit(3)));
+
+    /** The settings of a topic. They are stored as those of a queue; see {@link Topics}. */
+    public static final SettingsTable<TopicSettings> TOPIC = new SettingsTable<>(
+            "topic",
+            TopicSettings::name,
+            name -> TopicSettings.of(name, "string"),
+            List.of(codec(
+                    "",
+                    "elements",
+                    TopicSettings::codec,
+                    (topic, codec) -> new TopicSettings(topic.name(), codec, topic.classes(), topic.dedupWindow()),
+                    TopicSettings::classes,
+                    TopicSettings::withClasses)),
+            List.of(new Setting<TopicSettings, Duration>(
+                            "dedup.window",
+                            Role.OPTIONAL,
+                            Duration.class,
+                            DEDUP_WINDOW,
+                            TopicSettings::dedupWindow,
+                            TopicSettings::withDedupWindow)
+                    .described("How long the deduplication key of a publication is remembered, such as 1h.")
+                    .byDefault(DeliverySettings.DEFAULT_DEDUP_WINDOW)
+                    .withOption()
+                    .fromLevel(10)));
 
     /** The settings of a map. */
     public static final SettingsTable<MapSettings> MAP = new SettingsTable<>(
@@ -249,7 +281,8 @@ public final class Settings {
         return OWN_CODECS.contains(lower) ? lower : Names.check("codec", name);
     }
 
-    static Value<String> name(String kind) {
+    /** Parses the name of a queue, topic, subscription or map. */
+    public static Value<String> name(String kind) {
         return Value.text("1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -")
                 .map(name -> Names.check(kind, name));
     }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * All settings of a queue, or all of a map. The instances are in {@link Settings}.
+ * All settings of a queue, of a topic, or of a map. The instances are in {@link Settings}.
  *
  * @param <S> the record that holds the settings
  */
@@ -56,7 +56,7 @@ public final class SettingsTable<S> {
                 .toList();
     }
 
-    /** Returns {@code queue} or {@code map}. */
+    /** Returns {@code queue}, {@code topic} or {@code map}. */
     public String kind() {
         return kind;
     }
@@ -144,6 +144,14 @@ public final class SettingsTable<S> {
             checkClasses(file, keys, settings);
         }
         file.refuseOtherKeys();
+        for (Setting<S, ?> setting : optional) {
+            String required = setting.required();
+            if (required != null
+                    && get(required).get(settings) == null
+                    && !setting.text(settings).equals(setting.text(defaults(kind)))) {
+                throw file.refused(setting.key(), setting.text(settings), "only together with " + required);
+            }
+        }
         if (declared == null) {
             throw file.refused("name", "", names.allowed());
         }

@@ -9,6 +9,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.HashMap;
@@ -66,6 +67,21 @@ class SettingsTest {
                         .deliveries()
                         .dedupWindow())
                 .isEqualTo(Duration.ofHours(2));
+    }
+
+    @Test
+    void readsATopic() {
+        assertThat(Settings.TOPIC.read(file("name", "orders", "codec", "json", "classes", "a.B", "dedup.window", "2h")))
+                .isEqualTo(new TopicSettings("orders", "json", List.of("a.B"), Duration.ofHours(2)));
+    }
+
+    @Test
+    void filterNeedsATopic() {
+        assertThatThrownBy(() -> Settings.QUEUE.read(file("name", "billing", "filter", "region=eu")))
+                .hasMessageEndingWith("filter = region=eu is not allowed; allowed: only together with topic");
+        assertThat(Settings.QUEUE.read(file("name", "billing", "filter", "all")).name())
+                .as("an editor that is based on the metatype writes the default")
+                .isEqualTo("billing");
     }
 
     @Test
@@ -170,6 +186,7 @@ class SettingsTest {
                 .hasSize(QueueSettings.class.getRecordComponents().length
                         - 2
                         + DeliverySettings.class.getRecordComponents().length);
+        assertThat(Settings.TOPIC.all()).hasSize(TopicSettings.class.getRecordComponents().length - 1);
         assertThat(Settings.MAP.all()).hasSize(MapSettings.class.getRecordComponents().length - 1);
     }
 
