@@ -2,6 +2,7 @@ package io.ngrid.node;
 
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.consumer.BundleAware;
@@ -239,7 +240,10 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
         return parts.codecs
                 .describe("queue", source, codec, body)
                 .or(() -> parts.codecs.describe(
-                        "queue", Objects.requireNonNullElse(found.deadLetters(), queue), codec, body));
+                        "queue", Objects.requireNonNullElse(found.deadLetters(), queue), codec, body))
+                .or(() -> Optional.ofNullable(applied().queue(source))
+                        .map(subscription -> subscription.settings().deliveries().topic())
+                        .flatMap(topic -> parts.codecs.describe("queue", Names.ofTopic(topic), codec, body)));
     }
 
     @Override

@@ -55,10 +55,11 @@ public interface GridClient {
     /**
      * An offer that waits for free capacity [S5].
      *
-     * @param waitNanos how long to wait; after that the result is {@code Flag(false)}
+     * @param offer an {@link QueueAction.Offer} or {@link QueueAction.OfferWith}
+     * @param waitNanos how long to wait; after that the result is {@code Flag(false)} or {@code Offered(FULL)}
      * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
-    CompletableFuture<WriteResult> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos);
+    CompletableFuture<WriteResult> offerWaiting(QueueAction offer, long waitNanos, long timeoutNanos);
 
     /**
      * A receive that waits for an element. Elements that it leases after its caller has stopped waiting must be

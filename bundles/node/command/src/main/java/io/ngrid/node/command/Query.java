@@ -37,6 +37,12 @@ public sealed interface Query {
     /** Up to {@code max} elements starting at a sequence, as {@link Answer.Elements}. Used by iterators. */
     record BrowseFrom(String queue, long sequence, int max) implements OnQueue {}
 
+    /**
+     * Up to {@code max} elements that follow one with this priority and sequence in delivery order [Q38], as {@link Answer.Elements}.
+     * Requires feature level 10.
+     */
+    record BrowseAfter(String queue, int priority, long sequence, int max) implements OnQueue {}
+
     /** Whether a queue is paused, as an {@link Answer.Count} of 1 or 0. Requires feature level 7. */
     record Paused(String queue) implements OnQueue {}
 

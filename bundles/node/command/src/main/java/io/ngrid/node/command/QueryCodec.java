@@ -16,6 +16,7 @@ public final class QueryCodec {
     private static final int LISTING = 10;
     private static final int PAUSED = 11;
     private static final int DRAINABLE = 12;
+    private static final int BROWSE_AFTER = 13;
 
     private QueryCodec() {}
 
@@ -31,6 +32,12 @@ public final class QueryCodec {
         } else if (query instanceof Query.BrowseFrom browse) {
             out.u8(BROWSE_FROM);
             out.string(browse.queue());
+            out.varint(browse.sequence());
+            out.varint(browse.max());
+        } else if (query instanceof Query.BrowseAfter browse) {
+            out.u8(BROWSE_AFTER);
+            out.string(browse.queue());
+            out.varint(browse.priority());
             out.varint(browse.sequence());
             out.varint(browse.max());
         } else if (query instanceof Query.QueueInfo info) {
@@ -88,6 +95,7 @@ public final class QueryCodec {
             case QUEUE_SIZE -> new Query.QueueSize(in.string());
             case BROWSE -> new Query.Browse(in.string(), in.varint(), in.integer());
             case BROWSE_FROM -> new Query.BrowseFrom(in.string(), in.varint(), in.integer());
+            case BROWSE_AFTER -> new Query.BrowseAfter(in.string(), in.integer(), in.varint(), in.integer());
             case QUEUE_INFO -> new Query.QueueInfo(in.string());
             case GET -> new Query.Get(in.string(), in.bytes());
             case MAP_SIZE -> new Query.MapSize(in.string());

@@ -19,6 +19,9 @@ public sealed interface Result {
 
     /** Whether a call that may block found no element or no room. */
     default boolean isNoOp() {
+        if (this instanceof Offered offered) {
+            return offered.verdict() == Verdict.FULL;
+        }
         return this instanceof Flag flag
                 ? !flag.value()
                 : (this instanceof Polled || this instanceof Received)

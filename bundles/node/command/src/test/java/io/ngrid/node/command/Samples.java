@@ -198,7 +198,8 @@ public final class Samples {
     }
 
     public Query query() {
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(13)) {
+            case 12 -> new Query.BrowseAfter(text(), random.nextInt(10), number(), random.nextInt());
             case 9 -> new Query.Paused(text());
             case 11 -> new Query.Drainable(text());
             case 10 ->

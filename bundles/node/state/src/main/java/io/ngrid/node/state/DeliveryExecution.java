@@ -318,7 +318,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (queue.ownerDeadline() <= now && now >= execution.expiry().graceEnd()) {
             execution.delete(queue); // [Q37]
             execution.transitions(queue.created(), 0, Transition.DELETED.code);
-            return limit; // it may have had many elements
+            return 1;
         }
         RecordedElement due = queue.nextDue(now);
         if (due == null

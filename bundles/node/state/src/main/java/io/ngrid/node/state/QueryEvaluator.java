@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.OfferOptions;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.Query;
@@ -62,6 +63,8 @@ final class QueryEvaluator {
                                     queue.inDeliveryOrder(browse.offset(), Math.min(browse.max(), MAX_ANSWER)));
         } else if (query instanceof Query.BrowseFrom browse) {
             return from(queue, browse.sequence(), browse.max());
+        } else if (query instanceof Query.BrowseAfter browse) {
+            return after(queue, browse);
         } else if (query instanceof Query.QueueInfo) {
             return new Answer.Queue(queue.settings(), queue.size());
         } else if (query instanceof Query.Listing listing) {
@@ -81,6 +84,15 @@ final class QueryEvaluator {
             return invalid("at most " + max + " elements");
         }
         return new Answer.Elements(queue.created(), queue.readyFrom(sequence, Math.min(max, MAX_ANSWER)));
+    }
+
+    private static Answer after(QueueState queue, Query.BrowseAfter browse) {
+        if (browse.max() < 1 || browse.priority() < 0 || browse.priority() > OfferOptions.MAX_PRIORITY) {
+            return invalid("at most " + browse.max() + " elements after priority " + browse.priority());
+        }
+        return new Answer.Elements(
+                queue.created(),
+                queue.inDeliveryOrderAfter(browse.priority(), browse.sequence(), Math.min(browse.max(), MAX_ANSWER)));
     }
 
     private static Answer page(MapState map, Query.MapPage page) {

@@ -164,7 +164,7 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
-    public CompletableFuture<WriteResult> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos) {
+    public CompletableFuture<WriteResult> offerWaiting(QueueAction offer, long waitNanos, long timeoutNanos) {
         return submitWaiting(offer, waitNanos, timeoutNanos);
     }
 

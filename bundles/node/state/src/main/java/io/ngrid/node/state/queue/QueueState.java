@@ -479,6 +479,21 @@ public final class QueueState {
         return found;
     }
 
+    /** Up to {@code max} ready sequences that follow an element in delivery order. That element need not exist any more. */
+    public List<Long> inDeliveryOrderAfter(int priority, long sequence, int max) {
+        if (isStrict() || origin != null) {
+            return readyFrom(sequence + 1, max);
+        }
+        List<Long> found = new ArrayList<>();
+        for (int next = priority; next >= 0; next--) {
+            long ready = readyWith(next, next == priority ? sequence + 1 : 0);
+            for (; ready != Long.MAX_VALUE && found.size() < max; ready = readyWith(next, ready + 1)) {
+                found.add(ready);
+            }
+        }
+        return found;
+    }
+
     private long countWith(int priority) {
         return priority == OfferOptions.DEFAULT_PRIORITY
                 ? unranked()
