@@ -1,5 +1,6 @@
 package io.ngrid.node.command;
 
+import io.ngrid.spi.FeatureLevel;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.List;
 import io.vavr.collection.Map;
@@ -20,12 +21,14 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
 
     /** The kinds of items that an action adds to a queue. */
     public enum Kind {
-        /** A new element. The next four kinds count in addition to it. */
+        /** A new element. The next five kinds count in addition to it. */
         ELEMENT,
         /** The element has a delay. */
         DELAY,
         /** The element may have an ordering key. */
         ORDERING_KEY,
+        /** The element may have a priority or its own time to live. */
+        OPTIONS,
         /** The element is restored with its attempts or its time to live. */
         HISTORY,
         /** The element is restored as a dead letter. */
@@ -56,12 +59,28 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
         return new Footprint(false, HashMap.empty(), List.empty(), List.of(delivery));
     }
 
-    /** Appends elements whose bodies may contain ordering keys. */
+    /** Appends elements whose bodies may contain options. */
     static Footprint ofBodies(String queue, java.util.List<byte[]> bodies) {
-        long ordered = bodies.stream()
-                .filter(body -> Envelope.of(body).orderingKey() != null)
-                .count();
-        return DISK.adding(queue, Kind.ELEMENT, bodies.size()).adding(queue, Kind.ORDERING_KEY, ordered);
+        long ordered = 0;
+        long withOptions = 0;
+        for (byte[] body : bodies) {
+            ordered += Envelope.announcesOrderingKey(Slice.of(body)) ? 1 : 0;
+            withOptions += announcesOptions(Slice.of(body)) ? 1 : 0;
+        }
+        return DISK.adding(queue, Kind.ELEMENT, bodies.size())
+                .adding(queue, Kind.ORDERING_KEY, ordered)
+                .adding(queue, Kind.OPTIONS, withOptions);
+    }
+
+    /** Appends one element whose body may contain options. */
+    static Footprint ofBody(String queue, Slice body) {
+        return DISK.adding(queue, Kind.ELEMENT, 1)
+                .adding(queue, Kind.ORDERING_KEY, Envelope.announcesOrderingKey(body) ? 1 : 0)
+                .adding(queue, Kind.OPTIONS, announcesOptions(body) ? 1 : 0);
+    }
+
+    private static boolean announcesOptions(Slice body) {
+        return Envelope.level(body) >= FeatureLevel.PRIORITIES;
     }
 
     Footprint adding(String queue, Kind kind, long count) {

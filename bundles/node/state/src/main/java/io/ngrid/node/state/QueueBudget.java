@@ -60,7 +60,7 @@ public record QueueBudget(long bytes, String node) {
             case DEDUP_KEY -> 48;
             case LEASE -> 160;
             case DELAY, HISTORY -> 200;
-            case ORDERING_KEY -> 320;
+            case ORDERING_KEY, OPTIONS -> 320;
             case REDRIVE -> 520;
             case DEAD_LETTER, POLLED_DEAD_LETTER -> 680; // with its reason, as below level 10
         };
