@@ -145,6 +145,11 @@
                   <classifier>jmx-acl-queue</classifier>
                 </artifact>
                 <artifact>
+                  <file>src/main/etc/jmx.acl.io.ngrid.Topic.cfg</file>
+                  <type>cfg</type>
+                  <classifier>jmx-acl-topic</classifier>
+                </artifact>
+                <artifact>
                   <file>src/main/etc/jmx.acl.io.ngrid.Map.cfg</file>
                   <type>cfg</type>
                   <classifier>jmx-acl-map</classifier>

@@ -242,7 +242,8 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
                 .or(() -> parts.codecs.describe(
                         "queue", Objects.requireNonNullElse(found.deadLetters(), queue), codec, body))
                 .or(() -> Optional.ofNullable(applied().queue(source))
-                        .map(subscription -> subscription.settings().deliveries().topic())
+                        .map(subscription ->
+                                subscription.settings().deliveries().topic())
                         .flatMap(topic -> parts.codecs.describe("queue", Names.ofTopic(topic), codec, body)));
     }
 

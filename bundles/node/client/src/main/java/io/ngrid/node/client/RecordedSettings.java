@@ -1,6 +1,7 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Query;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The codecs and class lists that the cluster has for a queue (one of each) or a map (keys, then values).
  *
- * @param kind {@code queue} or {@code map}
+ * @param kind {@code queue}, {@code topic} or {@code map}
  * @param name the owner of the settings; for a dead-letter queue, its source queue
  * @param codecs the codec names; empty if the object does not exist
  * @param classes the class list of each codec
@@ -113,7 +114,11 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
                 || queue.totalSize() > 0
                 || (letters != null && state.queues().get(letters).exists(dead -> dead.totalSize() > 0));
         return new RecordedSettings(
-                "queue", settings.name(), List.of(settings.codec()), List.of(settings.classes()), used);
+                queue.isTopic() ? "topic" : "queue",
+                queue.isTopic() ? Names.unqualified(settings.name()) : settings.name(),
+                List.of(settings.codec()),
+                List.of(settings.classes()),
+                used);
     }
 
     boolean exists() {

@@ -18,6 +18,9 @@ public sealed interface Command {
     /** Ends a session [S2]. */
     record CloseSession(UUID session) implements Command {}
 
+    /** Empties a temporary queue that exceeds its share of memory or disk [Q37]. The leader proposes it without a session. */
+    record DropElements(String queue) implements Command {}
+
     /**
      * Executes an operation exactly once [S1].
      *

@@ -15,6 +15,7 @@ public final class CommandCodec {
     private static final int CLOSE_SESSION = 2;
     private static final int EXECUTE = 3;
     private static final int BATCH = 4;
+    private static final int DROP_ELEMENTS = 5;
 
     private static final int OFFERS = 1;
     private static final int SINGLE = 2;
@@ -57,6 +58,9 @@ public final class CommandCodec {
         } else if (command instanceof Command.CloseSession close) {
             out.u8(CLOSE_SESSION);
             out.uuid(close.session());
+        } else if (command instanceof Command.DropElements drop) {
+            out.u8(DROP_ELEMENTS);
+            out.string(drop.queue());
         } else {
             throw new IllegalStateException("no encoding for " + command.getClass());
         }
@@ -86,6 +90,9 @@ public final class CommandCodec {
         } else if (command instanceof Command.Batch && level < FeatureLevel.BATCHES) {
             throw new IllegalArgumentException(
                     "a batch needs feature level " + FeatureLevel.BATCHES + ", the cluster has " + level);
+        } else if (command instanceof Command.DropElements && level < FeatureLevel.TOPICS) {
+            throw new IllegalArgumentException(
+                    "temporary queues need feature level " + FeatureLevel.TOPICS + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch) {
             for (Command.Step step : batch.steps()) {
                 if (step instanceof Command.Single single) {
@@ -159,6 +166,7 @@ public final class CommandCodec {
         return switch (code) {
             case OPEN_SESSION -> new Command.OpenSession(in.uuid(), SettingsCodec.readMember(in), in.varint());
             case CLOSE_SESSION -> new Command.CloseSession(in.uuid());
+            case DROP_ELEMENTS -> new Command.DropElements(in.string());
             case EXECUTE ->
                 new Command.Execute(
                         in.uuid(), in.sequence(), in.sequence(), in.sequences(), in.sequences(), ActionCodec.read(in));

@@ -41,9 +41,10 @@ public sealed interface DeliveryAction extends Action {
 
     /** Leases those of the elements that are ready [Q40]. */
     record ReceiveChosen(String queue, List<Long> sequences, long leaseNanos) implements Leasing {
+        /** An upper bound, which keeps a batch of these within the size of a frame. */
         @Override
         public long bytes() {
-            return 0;
+            return 10L * sequences.size();
         }
 
         @Override
@@ -74,9 +75,10 @@ public sealed interface DeliveryAction extends Action {
 
     /** Leases up to {@code max} elements that follow valid deliveries in their ordering keys [Q41]. */
     record ReceiveFollowing(String queue, List<DeliveryRef> held, int max, long leaseNanos) implements Leasing {
+        /** An upper bound, which keeps a batch of these within the size of a frame. */
         @Override
         public long bytes() {
-            return 0;
+            return held.size() * (queue.length() + 32L);
         }
 
         @Override

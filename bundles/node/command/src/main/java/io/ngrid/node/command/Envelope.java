@@ -118,6 +118,20 @@ public record Envelope(
         }
     }
 
+    /** The priority of a body. Cheaper than parsing it, and only a hint, because it does not validate the rest of the envelope. */
+    public static int priority(Slice body) {
+        if (level(body) < FeatureLevel.PRIORITIES) {
+            return OfferOptions.DEFAULT_PRIORITY;
+        }
+        int flags = body.data()[body.from() + MAGIC.length];
+        if ((flags & HAS_KEY) != 0) {
+            return of(body).priority;
+        }
+        return (flags & HAS_PRIORITY) == 0 || body.length() == MAGIC.length + 1
+                ? OfferOptions.DEFAULT_PRIORITY
+                : Math.min(body.data()[body.from() + MAGIC.length + 1] & 0xFF, OfferOptions.MAX_PRIORITY);
+    }
+
     /** Whether a body may have an ordering key. Cheaper than parsing it. */
     static boolean announcesOrderingKey(Slice body) {
         return hasMagic(body)

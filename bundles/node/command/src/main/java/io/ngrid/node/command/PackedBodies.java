@@ -32,6 +32,11 @@ public record PackedBodies(byte[] data, int[] bounds) {
         return Arrays.copyOfRange(data, bounds[position], bounds[position + 1]);
     }
 
+    /** One body, without a copy. */
+    public Slice slice(int position) {
+        return new Slice(data, bounds[position], bounds[position + 1]);
+    }
+
     public long bytes() {
         return (long) bounds[bounds.length - 1] - bounds[0];
     }

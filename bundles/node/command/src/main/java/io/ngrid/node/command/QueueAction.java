@@ -210,9 +210,7 @@ public sealed interface QueueAction extends Action {
             if (dedupKey != null && state.remembers(queue, dedupKey)) {
                 return Footprint.DISK;
             }
-            return Footprint.DISK
-                    .adding(queue, Kind.ELEMENT, 1)
-                    .adding(queue, Kind.ORDERING_KEY, Envelope.announcesOrderingKey(element) ? 1 : 0)
+            return Footprint.ofBody(queue, element)
                     .adding(queue, Kind.DELAY, delayNanos > 0 ? 1 : 0)
                     .adding(queue, Kind.DEDUP_KEY, dedupKey == null ? 0 : 1);
         }

@@ -24,7 +24,8 @@ public final class Samples {
     }
 
     public Command command() {
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(5)) {
+            case 4 -> new Command.DropElements(text());
             case 0 -> new Command.OpenSession(uuid(), member(), number());
             case 1 -> new Command.CloseSession(uuid());
             case 2 ->

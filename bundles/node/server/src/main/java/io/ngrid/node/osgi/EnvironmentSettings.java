@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class EnvironmentSettings {
     private static final String PREFIX = "NGRID_";
     private static final String NODE_FILE = NodeComponent.PID + ".cfg";
-    private static final Pattern DECLARATION = Pattern.compile(PREFIX + "(QUEUE|MAP)_([A-Z0-9]+)_([A-Z_]+)");
+    private static final Pattern DECLARATION = Pattern.compile(PREFIX + "(QUEUE|TOPIC|MAP)_([A-Z0-9]+)_([A-Z_]+)");
     private static final int EX_CONFIG = 78;
 
     private final Path etc;
@@ -108,7 +108,7 @@ public final class EnvironmentSettings {
         KarafConfiguration karaf = new KarafConfiguration(etc);
         Path node = etc.resolve(NODE_FILE);
         check(node, karaf.read(NodeComponent.PID, node), NodeSettings::parse);
-        for (SettingsTable<?> table : List.of(Settings.QUEUE, Settings.MAP)) {
+        for (SettingsTable<?> table : List.of(Settings.QUEUE, Settings.TOPIC, Settings.MAP)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid." + table.kind() + "-*.cfg")) {
                 for (Path file : files) {
                     String pid = file.getFileName().toString().replaceFirst("-(.*)\\.cfg$", "~$1");

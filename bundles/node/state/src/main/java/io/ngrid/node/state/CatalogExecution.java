@@ -198,7 +198,7 @@ final class CatalogExecution implements CatalogAction.Handler {
     /** Only its owner determines the settings of a temporary queue, but anyone may append classes. */
     private Result openTemporary(@Nullable QueueState existing, QueueSettings requested) {
         if (existing == null) {
-            return Execution.unknownQueue(requested.name());
+            return Execution.rejected(Reason.DELETED, RejectionMessages.unknownQueue(requested.name()));
         }
         QueueSettings settings = existing.settings();
         String difference = SettingsCompatibility.codecDifference(settings, requested);

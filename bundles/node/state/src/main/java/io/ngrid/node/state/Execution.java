@@ -405,6 +405,13 @@ final class Execution implements Action.Executor {
         if (command instanceof Command.OpenSession open) {
             return open(open);
         }
+        if (command instanceof Command.DropElements drop) {
+            QueueState queue = queue(drop.queue());
+            return new Outcome.Executed(
+                    queue != null && queue.isTemporary()
+                            ? new QueueAction.Clear(drop.queue()).execute(this)
+                            : new Result.Done());
+        }
         return close(((Command.CloseSession) command).session());
     }
 

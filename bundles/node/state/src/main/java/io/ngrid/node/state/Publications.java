@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the offers to a topic to all of its matching subscriptions, or to none [Q36]. */
@@ -41,7 +40,8 @@ public final class Publications {
 
     /** Publishes a valid offer that is no duplicate. */
     Result publish(QueueState topic, QueueAction.OfferWith offer, Envelope envelope) {
-        QueueAction.OfferWith shared = new QueueAction.OfferWith(offer.queue(), offer.body(), null, offer.delayNanos());
+        QueueAction.OfferWith shared =
+                new QueueAction.OfferWith(offer.queue(), offer.element(), null, offer.delayNanos());
         Result rejection = copy(
                 topic,
                 envelope.headers(),
@@ -75,21 +75,16 @@ public final class Publications {
     }
 
     private boolean append(QueueState subscription, PackedBodies elements, long delay) {
-        if (delay == 0 && queues.offerRun(subscription, elements)) {
-            return true;
-        }
-        List<byte[]> bodies =
-                IntStream.range(0, elements.count()).mapToObj(elements::get).toList();
-        if (!queues.offer(subscription, bodies, delay).isNoOp()) {
+        if ((delay == 0 && queues.offerRun(subscription, elements)) || queues.append(subscription, elements, delay)) {
             return true;
         }
         if (!subscription.isTemporary()) {
             return false;
         }
-        for (byte[] body : bodies) { // it keeps the newest ones
+        for (int i = 0; i < elements.count(); i++) { // it keeps the newest ones
             QueueState current = Objects.requireNonNull(
                     execution.queue(subscription.settings().name()));
-            if (queues.offer(current, List.of(body), delay).isNoOp()) {
+            if (!queues.append(current, elements.slice(i), delay)) {
                 execution.store(current, current.missed(1, false));
             }
         }

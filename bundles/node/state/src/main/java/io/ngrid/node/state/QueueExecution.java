@@ -18,6 +18,7 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions that append, poll, move and clear elements. */
@@ -119,22 +120,48 @@ final class QueueExecution implements QueueAction.Handler {
             Result rejection = execution.topics().publish(queue, PackedBodies.of(elements), delay);
             return rejection == null ? new Result.Flag(true) : rejection;
         }
-        QueueState withSpace = withRoom(queue, count, Action.totalBytes(elements));
+        return new Result.Flag(
+                count == 1
+                        ? append(queue, Slice.of(elements.get(0)), delay)
+                        : append(queue, PackedBodies.of(elements), delay));
+    }
+
+    /** Appends an element without options to an ordinary queue. Returns false, with no effect, if it does not fit. */
+    boolean append(QueueState queue, Slice element, long delay) {
+        boolean fits = append(queue, 1, element.length(), position -> element.length(), delay);
+        if (fits) {
+            execution.put(new BodyChange.Put(queue.created(), queue.tail(), element));
+        }
+        return fits;
+    }
+
+    /** Appends all elements or none. Their bodies are not copied, so subscriptions share them. */
+    boolean append(QueueState queue, PackedBodies elements, long delay) {
+        boolean fits = append(
+                queue,
+                elements.count(),
+                elements.bytes(),
+                position -> elements.slice(position).length(),
+                delay);
+        if (fits) {
+            execution.put(new BodyChange.PutAll(queue.created(), queue.tail(), elements));
+        }
+        return fits;
+    }
+
+    private boolean append(QueueState queue, int count, long bytes, IntUnaryOperator sizes, long delay) {
+        QueueState withSpace = withRoom(queue, count, bytes);
         if (withSpace == null) {
-            return new Result.Flag(false);
+            return false;
         }
         QueueState before = stamped(withSpace);
         QueueState after =
                 delay == 0 ? before.append(count) : before.appendDelayed(count, Deadlines.roundUp(now + delay));
         for (int i = 0; i < count; i++) {
-            after = after.withSize(before.tail() + i, elements.get(i).length);
+            after = after.withSize(before.tail() + i, sizes.applyAsInt(i));
         }
-        execution.put(
-                count == 1
-                        ? new BodyChange.Put(queue.created(), before.tail(), Slice.of(elements.get(0)))
-                        : new BodyChange.PutAll(queue.created(), before.tail(), PackedBodies.of(elements)));
         execution.store(queue, after);
-        return new Result.Flag(true);
+        return true;
     }
 
     private Result offer(QueueState queue, QueueAction.OfferDelayed offer) {

@@ -198,7 +198,7 @@ class TopicsTest {
 
         assertThat(grid.state.queues().keySet()).containsExactly(TOPIC);
         assertThat(grid.state.tombstones().queues()).isEmpty();
-        assertRejected(create(QueueSettings.of(TEMPORARY, "bytes")), Reason.UNKNOWN_NAME, "no longer exists");
+        assertRejected(create(QueueSettings.of(TEMPORARY, "bytes")), Reason.DELETED, "no longer exists");
     }
 
     @Test

@@ -1,0 +1,56 @@
+package io.ngrid.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HeaderFilterTest {
+    @Test
+    void everyNamedHeaderMustHaveOneOfItsValues() {
+        HeaderFilter filter = HeaderFilter.parse(" type = order , region=us | eu");
+        assertThat(filter).hasToString("region=eu|us, type=order");
+        assertThat(filter.matches(Map.of("region", "eu", "type", "order", "other", "x")))
+                .isTrue();
+        assertThat(filter.matches(Map.of("region", "EU", "type", "order"))).isFalse();
+        assertThat(filter.matches(Map.of("region", "eu"))).isFalse();
+        assertThat(HeaderFilter.parse("all").matches(Map.of())).isTrue();
+    }
+
+    @Test
+    void anyTextSurvivesTheTextForm() {
+        List<String> texts = List.of("all", " ", "  a  ", "a,b=c|d", "\\", "\\ ", " \\", "\n", "a\tb", "é😀");
+        for (String name : texts) {
+            for (String value : texts) {
+                HeaderFilter filter = HeaderFilter.ALL.with(name, value, "");
+                assertThat(HeaderFilter.parse(filter.toString())).isEqualTo(filter);
+                assertThat(filter.matches(Map.of(name, value))).isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "region", "a=b=c", "a=b,", "=b", "a=b, a=c", "a=b\\", "a=\uD800"})
+    void malformedTextIsRefused(String text) {
+        assertThatThrownBy(() -> HeaderFilter.parse(text)).isInstanceOf(ConfigurationException.class);
+    }
+
+    @Test
+    void limitsAreExact() {
+        String longest = "v".repeat(HeaderFilter.MAX_LENGTH - 3);
+        assertThat(HeaderFilter.ALL.with("a", longest).matches(Map.of("a", longest)))
+                .isTrue();
+        assertThatThrownBy(() -> HeaderFilter.ALL.with("ab", longest)).hasMessageContaining("8192 characters");
+
+        HeaderFilter filter = HeaderFilter.ALL;
+        for (int i = 0; i < OfferOptions.MAX_HEADERS; i++) {
+            filter = filter.with("h" + i, "v");
+        }
+        HeaderFilter full = filter;
+        assertThatThrownBy(() -> full.with("more", "v")).hasMessageContaining("16 named headers");
+    }
+}
