@@ -6,6 +6,7 @@ import io.ngrid.benchmarks.cluster.GrowthBench;
 import io.ngrid.benchmarks.cluster.KeysBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
+import io.ngrid.benchmarks.cluster.TopicsBench;
 import io.ngrid.benchmarks.peers.Contenders;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
@@ -29,13 +30,14 @@ public final class Bench {
             usage: bench storage|cluster [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
                    bench cluster --sustained [--quick] [--only TEXT]... [--round MILLIS] [--warm-up MILLIS] [--out DIR]
                    bench failover [--kills N] [--out DIR]
-                   bench keys [--quick] [--out DIR]
+                   bench keys|topics [--quick] [--out DIR]
                    bench scale [--quick] [--only TEXT]... [--out DIR]
                    bench many-queues [--quick] [--out DIR]
               storage      compare the local queue with other stores
               cluster      compare a three-node cluster with other products, and measure how it scales
               failover     measure how long callers wait after the leader is killed
               keys         compare offers and receives that use deduplication and ordering keys with plain ones
+              topics       compare ten subscriptions, and a queue with mixed priorities, with a plain queue
               scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the
                            full size, where --quick stops
               many-queues  stop and start Karaf with 0, 1,000 and, without --quick, 10,000 queues, and time calls during
@@ -93,6 +95,10 @@ public final class Bench {
         }
         if (remaining.equals(List.of("keys"))) {
             System.out.print(new KeysBench(100_000, quick ? 5 : 15).run(out));
+            return;
+        }
+        if (remaining.equals(List.of("topics"))) {
+            System.out.print(new TopicsBench(100_000, quick ? 5 : 15).run(out));
             return;
         }
         if (remaining.equals(List.of("scale"))) {

@@ -1,6 +1,5 @@
 package io.ngrid.benchmarks.cluster;
 
-import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
@@ -11,23 +10,11 @@ import io.ngrid.benchmarks.Workspace;
 import io.ngrid.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Compares offers and receives that use keys with plain ones, in alternating rounds on one three-node cluster. */
 public final class KeysBench {
-    private static final int ELEMENT_BYTES = 1_024;
     private static final int ORDERING_KEYS = 1_000;
-    private static final int IN_FLIGHT = 1_000;
-    private static final int RECEIVERS = 4;
-    private static final int RECEIVE_BATCH = 100;
     private static final int WARM_UP_ROUNDS = 6;
     private static final int THREADS = 16;
     private static final Duration BLOCKING_ROUND = Duration.ofMillis(500);
@@ -51,7 +38,7 @@ public final class KeysBench {
                 for (String kind : round % 2 == 0 ? List.of("plain", "keys") : List.of("keys", "plain")) {
                     DistributedQueue<byte[]> queue = cluster.queue(kind + round);
                     double offered = offer(queue, kind.equals("keys"), round);
-                    double received = receive(queue);
+                    double received = elements / Backlog.drain(List.of(queue), elements);
                     double blocking = offerBlocking(queue, kind.equals("keys"));
                     cluster.deleteQueue(
                             queue.name()); // or its remembered keys would slow the checkpoints of the next plain round
@@ -88,7 +75,7 @@ public final class KeysBench {
 
     private static double offerBlocking(DistributedQueue<byte[]> queue, boolean keyed) throws Exception {
         LoadGenerator.Outcome outcome = new LoadGenerator(THREADS, BLOCKING_ROUND).run((thread, number) -> {
-            byte[] element = new byte[ELEMENT_BYTES];
+            byte[] element = new byte[Backlog.ELEMENT_BYTES];
             boolean added = keyed
                     ? queue.offer(element, keys(thread + ":" + number, number * THREADS + thread))
                                     .status()
@@ -102,57 +89,10 @@ public final class KeysBench {
     }
 
     private double offer(DistributedQueue<byte[]> queue, boolean keyed, int round) throws InterruptedException {
-        Semaphore permits = new Semaphore(IN_FLIGHT);
-        AtomicInteger added = new AtomicInteger();
-        long start = System.nanoTime();
-        for (int i = 0; i < elements; i++) {
-            permits.acquire();
-            byte[] element = new byte[ELEMENT_BYTES];
-            CompletableFuture<?> call =
-                    keyed ? queue.offerAsync(element, keys(round + "-" + i, i)) : queue.offerAsync(element);
-            var unused = call.whenComplete((result, error) -> {
-                if (result instanceof OfferResult offer ? offer.status() == OfferResult.Status.ADDED : error == null) {
-                    added.incrementAndGet();
-                }
-                permits.release();
-            });
-        }
-        permits.acquire(IN_FLIGHT);
-        double rate = rateSince(start);
-        if (added.get() != elements) {
-            throw new IllegalStateException("only " + added + " of " + elements + " offers were added");
-        }
-        return rate;
-    }
-
-    private double receive(DistributedQueue<byte[]> queue) throws Exception {
-        AtomicInteger left = new AtomicInteger(elements);
-        CompletableFuture<Long> finished = new CompletableFuture<>();
-        Callable<Integer> receiver = () -> {
-            while (left.get() > 0) {
-                List<Delivery<byte[]>> batch =
-                        queue.receive(RECEIVE_BATCH, Duration.ofMillis(100), Duration.ofMinutes(1));
-                CompletableFuture.allOf(batch.stream().map(Delivery::ackAsync).toArray(CompletableFuture<?>[]::new))
-                        .join();
-                if (left.addAndGet(-batch.size()) == 0) {
-                    finished.complete(System.nanoTime());
-                }
-            }
-            return 0;
-        };
-        ExecutorService threads = Executors.newFixedThreadPool(RECEIVERS);
-        long start = System.nanoTime();
-        try {
-            for (Future<Integer> result : threads.invokeAll(Collections.nCopies(RECEIVERS, receiver))) {
-                result.get();
-            }
-        } finally {
-            threads.shutdownNow();
-        }
-        return elements * 1e9 / (finished.join() - start);
-    }
-
-    private double rateSince(long start) {
-        return elements * 1e9 / (System.nanoTime() - start);
+        return elements
+                / Backlog.fill(elements, i -> {
+                    byte[] element = new byte[Backlog.ELEMENT_BYTES];
+                    return keyed ? queue.offerAsync(element, keys(round + "-" + i, i)) : queue.offerAsync(element);
+                });
     }
 }

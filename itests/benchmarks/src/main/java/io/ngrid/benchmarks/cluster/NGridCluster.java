@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
@@ -54,6 +55,11 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
     /** A queue, opened on a follower. */
     DistributedQueue<byte[]> queue(String name) {
         return followerNode.queue(name, Codecs.bytes());
+    }
+
+    /** A topic, opened on a follower. */
+    DistributedTopic<byte[]> topic(String name) {
+        return followerNode.topic(name, Codecs.bytes());
     }
 
     /** A map, opened on a follower. */
@@ -138,5 +144,9 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
 
     void deleteQueue(String name) {
         followerNode.deleteQueue(name, true);
+    }
+
+    void deleteTopic(String name) {
+        followerNode.deleteTopic(name, true);
     }
 }

@@ -208,6 +208,8 @@ public final class PlainNode {
             case "cpu" -> print(cpu());
             case "level" -> print("level " + figure("featureLevel"));
             case "keyed-offer", "keyed-work", "keyed-done", "keyed-result" -> KeyCommands.run(node, command);
+            case "topic-subscribe", "topic-publish", "topic-content", "topic-exists", "topic-close" ->
+                TopicCommands.run(node, command);
             case "fence", "singleton", "withdraw", "holds", "chain" -> LockCommands.run(node, command);
             default -> Level5Commands.run(node, work, command);
         }
