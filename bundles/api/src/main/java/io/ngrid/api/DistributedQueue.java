@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A durable FIFO queue that is replicated to every node of the cluster.
+ * A durable queue that is replicated to every node of the cluster. It is FIFO among elements of the same
+ * {@linkplain OfferOptions#withPriority priority}. The <em>head</em> and the <em>queue order</em> put higher priorities first; iterators
+ * and streams use the order of the offers.
  *
  * <p><b>Consuming.</b> {@code poll}, {@code take} and related methods remove an element before it is processed, so the
  * element is lost if the consumer crashes. {@link #receive} instead leases the element until the consumer acknowledges
@@ -140,7 +142,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
 
     /**
      * Transfers to a collection all elements that are in the queue when the call starts. Delayed and in-flight elements stay, and so do
-     * those that wait for one of them because of their ordering key.
+     * those that wait for one of them because of their ordering key. An element with a higher priority that is offered during the call can
+     * be transferred instead of an earlier one.
      *
      * @param target the destination; must not be a handle for this queue
      * @return the number of elements transferred
@@ -401,7 +404,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Appends an element with a deduplication key, an ordering key, headers or a delay. Does not wait for capacity. With a deduplication key, it is safe to repeat the call after an {@link OutcomeUnknownException}.
+     * Appends an element with a deduplication key, an ordering key, a priority or other options. Does not wait for capacity. With a deduplication key, it is safe to repeat the call after an {@link OutcomeUnknownException}.
      *
      * @param element the element
      * @param options its options
@@ -534,7 +537,10 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Extends the leases of many deliveries; see {@link Delivery#extend}.
      *
-     * @param deliveries deliveries of this queue
+     * <p>This method and the two that return many deliveries are not atomic. If the future fails with an {@link OutcomeUnknownException},
+     * repeat the call; deliveries that were already returned are then stale.
+     *
+     * @param deliveries up to {@value NGridNode#MAX_PARTS} deliveries of this queue
      * @param lease the new lease duration
      * @return a future of the deliveries that were stale; all others were extended
      * @since 1.5
@@ -547,7 +553,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Returns many deliveries to the queue without counting their attempts; see {@link Delivery#release}.
      *
-     * @param deliveries deliveries of this queue
+     * @param deliveries up to {@value NGridNode#MAX_PARTS} deliveries of this queue
      * @return a future of the deliveries that were stale; all others were returned
      * @since 1.5
      */
@@ -558,7 +564,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Returns many deliveries to the queue, and counts the attempt of each; see {@link Delivery#nack(Duration, String)}.
      *
-     * @param deliveries deliveries of this queue
+     * @param deliveries up to {@value NGridNode#MAX_PARTS} deliveries of this queue
      * @param delay the time before they are delivered again
      * @param reason recorded for those that become dead letters
      * @return a future of the deliveries that were stale; all others were returned

@@ -5,7 +5,8 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Delivers the elements of a queue to a {@link QueueListener} until it is closed. While the cluster is unavailable, the
- * consumer retries automatically and logs the outage once.
+ * consumer retries automatically and logs the outage once. The consumer of a {@link TemporaryQueue} closes itself when that
+ * queue no longer exists.
  *
  * @since 1.1
  */

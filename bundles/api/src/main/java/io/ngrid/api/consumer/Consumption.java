@@ -71,8 +71,8 @@ public final class Consumption<E> implements QueueConsumer {
                 new DeliverySettler(this.queue, new OutageLog(this.queue, "settle elements"), stopRetrying);
         FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
         QueueOrder order = new QueueOrder(queue);
-        Receiver<E> receiver =
-                new Receiver<>(queue, settings, buffer, leases, order, new OutageLog(this.queue, "receive"), closing);
+        Receiver<E> receiver = new Receiver<>(
+                queue, settings, buffer, leases, order, new OutageLog(this.queue, "receive"), closing, this::close);
         this.acknowledger = new Acknowledger<>(settings.prefetch(), leases, settlement);
         this.supervisor = new Supervisor<>(
                 this.queue,

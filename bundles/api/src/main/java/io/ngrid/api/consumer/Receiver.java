@@ -1,8 +1,10 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +22,8 @@ record Receiver<E>(
         LeaseKeeper<E> leases,
         QueueOrder order,
         OutageLog outageLog,
-        CountDownLatch closing) {
+        CountDownLatch closing,
+        Runnable closeConsumer) {
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
     private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -46,7 +49,13 @@ record Receiver<E>(
                 failures = 0;
             } catch (InterruptedException e) {
                 // A codec can also throw this, so only a closed buffer ends the loop.
-            } catch (RuntimeException | Error e) { // no error is fatal: even a deleted queue can be recreated
+            } catch (RuntimeException | Error e) {
+                // Any other queue can be recreated or changed, so no other error is fatal.
+                if (e instanceof ConfigurationException && Names.isTemporary(queue.name())) {
+                    LOG.warn("queue={}: closing its consumer: {}", queue.name(), Printable.message(e.getMessage()));
+                    closeConsumer.run();
+                    return;
+                }
                 outageLog.failed("receive", e);
                 failures++;
             }

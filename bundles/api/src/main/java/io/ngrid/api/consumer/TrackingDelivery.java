@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery passed to a listener. Records what the listener does with it, on any thread. */
-final class TrackingDelivery<E> implements Delivery<E> {
+final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     /** The state of the latest atomic step that acknowledges this delivery. */
     private enum Step {
         NONE,
@@ -124,6 +124,26 @@ final class TrackingDelivery<E> implements Delivery<E> {
     @Override
     public Optional<String> orderingKey() {
         return delivery.orderingKey();
+    }
+
+    @Override
+    public int priority() {
+        return delivery.priority();
+    }
+
+    @Override
+    public Optional<Duration> timeToLive() {
+        return delivery.timeToLive();
+    }
+
+    @Override
+    public Delivery<E> delegate() {
+        return delivery;
+    }
+
+    @Override
+    public void onReturned() {
+        settled = true;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.consumer.StepOutcomes;
 import io.ngrid.node.command.Action;
@@ -13,8 +14,10 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,15 +48,7 @@ public final class AtomicSteps {
         SplitParts split = new SplitParts(parts);
         Payloads.checkStep(split.action());
         split.rejectRepeatedKeys();
-        // if the level is unknown, the write itself reports why there is no cluster
-        if (client.level() != GridClient.UNKNOWN) {
-            Failures.requireLevel(client, client.level(), "atomic steps");
-            Failures.requireLevel(
-                    client,
-                    client.level(),
-                    split.action().level(),
-                    "offer options, expiries and locks in atomic steps");
-        }
+        checkLevel(split.action(), parts.size());
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
@@ -67,6 +62,34 @@ public final class AtomicSteps {
         // DONE for an ID can be the stored result of another step [Q18], so the worker must still return its element.
         StepOutcomes.record(parts, id != null && result.isDone() ? null : result.status());
         return result;
+    }
+
+    private void checkLevel(CompositeAction.Atomically step, int parts) {
+        boolean large = parts > CompositeAction.Atomically.SMALL_STEP;
+        int needed = step.level();
+        int level = client.level();
+        if (level == GridClient.UNKNOWN && (large || needed >= FeatureLevel.PRIORITIES)) {
+            // An older leader would accept a priority as a part of the payload. Any read makes this node learn the
+            // level.
+            ClusterCalls.read(client, new Query.QueueSize(""), timeoutNanos);
+            level = Math.max(FeatureLevel.FIRST, client.level());
+        }
+        // If the level is unknown, the write itself reports why there is no cluster.
+        Failures.requireLevel(client, level, "atomic steps");
+        if (large) {
+            Failures.requireLevel(
+                    client,
+                    level,
+                    FeatureLevel.LARGE_STEPS,
+                    "atomic steps of more than " + CompositeAction.Atomically.SMALL_STEP + " parts");
+        }
+        Failures.requireLevel(
+                client,
+                level,
+                needed,
+                needed >= FeatureLevel.PRIORITIES
+                        ? OptionActions.PRIORITIES
+                        : "offer options, expiries and locks in atomic steps");
     }
 
     /** The parts, split into conditions and steps, with the original position of each. */
@@ -118,8 +141,11 @@ public final class AtomicSteps {
                 if (step instanceof QueueAction.OfferWith offer
                         && offer.dedupKey() != null
                         && !keys.add(List.of(offer.queue(), offer.dedupKey()))) {
-                    throw new IllegalArgumentException(
-                            "two parts of a step offer to queue " + offer.queue() + " with the same deduplication key");
+                    throw new IllegalArgumentException("two parts of a step offer to "
+                            + (Names.isTopic(offer.queue())
+                                    ? "topic " + Names.unqualified(offer.queue())
+                                    : "queue " + offer.queue())
+                            + " with the same deduplication key");
                 }
             }
         }

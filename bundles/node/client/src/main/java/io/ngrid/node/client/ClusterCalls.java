@@ -3,6 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.api.Codec;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.node.client.GridClient.ReadResult;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
@@ -13,6 +14,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
+import java.util.Collection;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -91,6 +93,56 @@ public final class ClusterCalls {
     public <T extends @Nullable Object> Operation<WriteResult, T> writeAsync(
             Action action, Function<WriteResult, T> mapping) {
         return start(writeOperation(client, action, timeoutNanos, mapping, callbacks));
+    }
+
+    /**
+     * A write that needs its action's feature level, and may wait like {@link #writeWaiting}. The level is checked again when it is sent,
+     * because this node may not know it yet, and an older leader may not detect what it lacks.
+     *
+     * @param feature names the call in the error
+     */
+    public <T extends @Nullable Object> Operation<WriteResult, T> writeAsync(
+            Action action, String feature, long waitNanos, Function<WriteResult, T> mapping) {
+        Failures.requireLevel(client, client.level(), action.level(), feature);
+        return start(new Operation<>(
+                client,
+                action.bytes(),
+                timeoutNanos,
+                remaining -> {
+                    Failures.requireLevel(client, currentLevel(), action.level(), feature);
+                    return sendWaiting(action, waitNanos, remaining);
+                },
+                mapping,
+                callbacks));
+    }
+
+    /**
+     * Makes several {@linkplain #writeInternal internal writes} one asynchronous call of the application.
+     *
+     * @param writes starts them, unless too many completions are pending
+     * @param result runs on a callback thread when all have succeeded or failed
+     */
+    public <T> CompletableFuture<T> combineAsync(
+            Supplier<Collection<? extends CompletableFuture<?>>> writes, Supplier<T> result) {
+        try {
+            if (callbacks != null) {
+                callbacks.admit(timeoutNanos);
+            }
+        } catch (OverloadedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        CompletableFuture<T> combined = new CompletableFuture<>();
+        var unused = CompletableFuture.allOf(writes.get().toArray(CompletableFuture<?>[]::new))
+                .whenCompleteAsync(
+                        (done, error) -> {
+                            try {
+                                combined.complete(result.get());
+                            } catch (RuntimeException | Error e) {
+                                combined.completeExceptionally(e);
+                            }
+                        },
+                        callbackExecutor());
+        return combined;
     }
 
     /** A write that contains a key. It is sent once the feature level of the keys is known. */
@@ -277,7 +329,7 @@ public final class ClusterCalls {
             return client.write(action, nanos);
         } else if (action instanceof QueueAction.Poll poll) {
             return client.pollWaiting(poll, waitNanos, nanos);
-        } else if (action instanceof QueueAction.Offer offer) {
+        } else if (action instanceof QueueAction offer) {
             return client.offerWaiting(offer, waitNanos, nanos);
         }
         return client.receiveWaiting((DeliveryAction.Receive) action, waitNanos, nanos);

@@ -1,6 +1,7 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.client.GridClient.ReadResult;
 import io.ngrid.node.command.Answer;
@@ -86,7 +87,8 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
             }
             try {
                 call = request.apply(Math.max(1, deadline - System.nanoTime()));
-            } catch (CodecException e) { // the map's key format cannot encode this key
+            } catch (CodecException
+                    | NotExecutedException e) { // the map's key format or the feature level rules it out
                 call = CompletableFuture.failedFuture(e);
             }
             sent = call;

@@ -4,6 +4,7 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
@@ -12,17 +13,22 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 
 /** Converts the API's options to actions. */
 public final class OptionActions {
+    /** Names the options of {@link io.ngrid.spi.FeatureLevel#PRIORITIES} in the error of a lower level. */
+    public static final String PRIORITIES = "priorities and a time to live per element";
+
     private OptionActions() {}
 
     public static QueueAction.OfferWith offer(String queue, byte[] payload, OfferOptions options) {
         byte[] body = Envelope.wrap(payload, options);
         if (body.length > Action.MAX_BYTES) {
             throw new IllegalArgumentException("an element of " + body.length
-                    + " bytes with its ordering key and headers: one operation is limited to " + Action.MAX_BYTES
+                    + " bytes with its options: one operation is limited to " + Action.MAX_BYTES
                     + " bytes (8 MiB)");
         }
         return new QueueAction.OfferWith(
@@ -32,8 +38,27 @@ public final class OptionActions {
                 DurationLimits.delay(options.delay()));
     }
 
+    /** Combines offers into one action, and checks its size. */
+    public static CompositeAction.OfferEach batch(List<QueueAction.OfferWith> offers) {
+        CompositeAction.OfferEach batch = new CompositeAction.OfferEach(offers);
+        Payloads.checkBatch(batch);
+        return batch;
+    }
+
+    /** The result of each offer of a batch. */
+    public static List<OfferResult> results(CompositeAction.OfferEach batch, GridClient.WriteResult response) {
+        List<Result.Offered> offers =
+                Failures.expect(Result.OfferedEach.class, response).offers();
+        return offers.isEmpty()
+                ? Collections.nCopies(batch.offers().size(), new OfferResult(OfferResult.Status.FULL, 0))
+                : offers.stream().map(OptionActions::result).toList();
+    }
+
     public static OfferResult result(GridClient.WriteResult response) {
-        Result.Offered offered = Failures.expect(Result.Offered.class, response);
+        return result(Failures.expect(Result.Offered.class, response));
+    }
+
+    private static OfferResult result(Result.Offered offered) {
         OfferResult.Status status = switch (offered.verdict()) {
             case DONE -> OfferResult.Status.ADDED;
             case DUPLICATE -> OfferResult.Status.DUPLICATE;

@@ -85,6 +85,16 @@ public final class Payloads {
         }
     }
 
+    /** Rejects a batch of offers that is too large. A single element has no overhead, as in {@link #encodeAll}. */
+    static void checkBatch(CompositeAction.OfferEach batch) {
+        int count = batch.offers().size();
+        long bytes = batch.bytes() + (long) PART_OVERHEAD * count;
+        if (bytes > MAX_BYTES && count > 1) {
+            throw tooLarge(
+                    count + " elements (with their options and " + PART_OVERHEAD + " bytes of overhead each)", bytes);
+        }
+    }
+
     public static long size(byte[] part) {
         return (long) part.length + PART_OVERHEAD;
     }

@@ -101,11 +101,12 @@ class AtomicStepsTest {
     @Test
     void rejectsStepsOverTheLimitsBeforeSending() {
         AtomicPart part = totals.removing("k");
-        assertThat(steps.run(null, Collections.nCopies(1_000, part)).isDone()).isTrue();
-        for (int count : new int[] {0, 1_001}) {
+        grid.raiseLevel();
+        assertThat(steps.run(null, Collections.nCopies(10_000, part)).isDone()).isTrue();
+        for (int count : new int[] {0, 10_001}) {
             assertThatThrownBy(() -> steps.run(null, Collections.nCopies(count, part)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("1 to 1000");
+                    .hasMessageContaining("1 to 10000");
         }
         AtomicPart large = new AtomicPart.Put("totals", new byte[1], new byte[5 << 20]);
         assertThatThrownBy(() -> steps.run(null, List.of(large, large)))

@@ -20,6 +20,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +95,20 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
     }
 
     @Override
+    public int priority() {
+        return envelope.priority();
+    }
+
+    @Override
+    public Optional<Duration> timeToLive() {
+        return envelope.ttlNanos() == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(envelope.ttlNanos()));
+    }
+
+    DeliveryRef ref() {
+        return id;
+    }
+
+    @Override
     public DeliveryId id() {
         return new DeliveryId(id.created(), id.sequence(), id.receipt());
     }
@@ -149,17 +164,57 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
         handling.end(System.nanoTime(), true);
         String shortReason = DeliveryAction.truncateReason(reason);
         if (settle(new DeliveryAction.Nack(id, DurationLimits.delay(delay), true, shortReason))) {
-            String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
-            if (deadLetterQueue != null) {
-                LOG.warn(
-                        "queue={} sequence={} attempt={} dead_letters=1 kept=\"in queue {}\" reason=\"{}\": this was its last attempt",
-                        id.queue(),
-                        id.sequence(),
-                        attempt,
-                        deadLetterQueue,
-                        Printable.of(shortReason));
-            }
+            logIfLastAttempt(shortReason);
         }
+    }
+
+    private void logIfLastAttempt(String reason) {
+        String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
+        if (deadLetterQueue != null) {
+            LOG.warn(
+                    "queue={} sequence={} attempt={} dead_letters=1 kept=\"in queue {}\" reason=\"{}\": this was its last attempt",
+                    id.queue(),
+                    id.sequence(),
+                    attempt,
+                    deadLetterQueue,
+                    Printable.of(reason));
+        } else if (isLastAttemptInTemporaryQueue()) {
+            LOG.warn(
+                    "queue={} sequence={} attempt={} dropped=1 reason=\"{}\": this was its last attempt, and a temporary queue keeps no dead letters",
+                    id.queue(),
+                    id.sequence(),
+                    attempt,
+                    Printable.of(reason));
+        }
+    }
+
+    private boolean isLastAttemptInTemporaryQueue() {
+        GridState state = client.state();
+        QueueState queue = state == null ? null : state.queue(id.queue());
+        return queue != null && queue.isTemporary() && queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries();
+    }
+
+    /** Returns the element as an {@linkplain ClusterCalls#writeInternal internal write}. The result is whether the delivery was valid. */
+    CompletableFuture<Boolean> startReturn(long delayNanos, boolean counted, String reason, long nanos) {
+        handling.end(System.nanoTime(), counted);
+        DeliveryAction.Nack action = new DeliveryAction.Nack(id, delayNanos, counted, reason);
+        return ClusterCalls.writeInternal(client, action, nanos, response -> {
+            boolean valid = settled(response);
+            if (valid && counted) {
+                logIfLastAttempt(reason);
+            }
+            return valid;
+        });
+    }
+
+    /** Like {@link #startReturn}, for an extension. */
+    CompletableFuture<Boolean> startExtension(long leaseNanos, long nanos) {
+        DeliveryAction.Extend action = new DeliveryAction.Extend(id, leaseNanos);
+        Consumer<GridClient.WriteResult> observer = extending(action);
+        return ClusterCalls.writeInternal(client, action, nanos, response -> {
+            observer.accept(response);
+            return wasValid(response);
+        });
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.OperationId;
@@ -27,6 +28,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
@@ -55,7 +57,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handle to a replicated queue, for the callers of this node.
+ * A handle to a replicated queue, for the callers of this node. It is long because it has every method of the interface; receives,
+ * drains, iterators and dead letters have their own classes.
  *
  * @param <E> type of the elements
  */
@@ -215,9 +218,38 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return OptionActions.result(calls.write(offerWith(element, options, calls.level())));
     }
 
+    /** An older leader would wake an element that is too large for the free capacity again and again. */
+    @Override
+    public OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException {
+        int level = calls.levelInterruptibly();
+        Failures.requireLevel(client, level, FeatureLevel.LARGE_STEPS, "offers with options that wait for capacity");
+        return OptionActions.result(
+                writeWithin(offerWith(element, options, level), DurationLimits.saturatedNanos(timeout)));
+    }
+
     @Override
     public CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
-        return calls.writeAsync(offerWith(element, options, client.level()), OptionActions::result);
+        QueueAction.OfferWith offer = offerWith(element, options, client.level());
+        return offer.level() < FeatureLevel.PRIORITIES
+                ? calls.writeAsync(offer, OptionActions::result)
+                : calls.writeAsync(offer, OptionActions.PRIORITIES, 0, OptionActions::result);
+    }
+
+    @Override
+    public List<OfferResult> offerAll(List<? extends E> elements, Function<? super E, OfferOptions> options) {
+        if (elements.size() > NGridNode.MAX_PARTS) {
+            throw new IllegalArgumentException(
+                    "a batch of " + elements.size() + " elements is not allowed: at most " + NGridNode.MAX_PARTS);
+        }
+        if (elements.isEmpty()) {
+            return List.of();
+        }
+        int level = calls.level();
+        Failures.requireLevel(client, level, FeatureLevel.LARGE_STEPS, "batches with options per element");
+        CompositeAction.OfferEach batch = OptionActions.batch(elements.stream()
+                .map(element -> offerWith(element, options.apply(Objects.requireNonNull(element, "element")), level))
+                .toList());
+        return OptionActions.results(batch, calls.write(batch));
     }
 
     @Override
@@ -235,7 +267,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private QueueAction.OfferWith offerWith(E element, OfferOptions options, int level) {
         Failures.requireLevel(client, level, FeatureLevel.OFFER_OPTIONS, "offer options");
-        return OptionActions.offer(name, payload(element, FeatureLevel.OFFER_OPTIONS), options);
+        QueueAction.OfferWith offer = OptionActions.offer(
+                name, payload(element, FeatureLevel.OFFER_OPTIONS), Objects.requireNonNull(options, "options"));
+        Failures.requireLevel(client, level, offer.level(), OptionActions.PRIORITIES);
+        return offer;
     }
 
     private byte[] payload(E element, int level) {
@@ -331,6 +366,40 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
         return receiver.receive(max, wait, lease);
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
+        return receiver.receiveAsync(max, wait, lease);
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> receiveChosenAsync(List<Long> sequences, Duration lease) {
+        return receiver.receiveChosen(sequences, lease);
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> receiveFollowingAsync(
+            Collection<? extends Delivery<E>> held, int max, Duration lease) {
+        return receiver.receiveFollowing(held, max, lease);
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> extendAllAsync(
+            Collection<? extends Delivery<E>> deliveries, Duration lease) {
+        return new DeliveryBatch<>(deliveries, receiver, calls).extend(DurationLimits.lease(lease));
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> releaseAllAsync(Collection<? extends Delivery<E>> deliveries) {
+        return new DeliveryBatch<>(deliveries, receiver, calls).giveBack(0, false, "");
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> nackAllAsync(
+            Collection<? extends Delivery<E>> deliveries, Duration delay, String reason) {
+        return new DeliveryBatch<>(deliveries, receiver, calls)
+                .giveBack(DurationLimits.delay(delay), true, DeliveryAction.truncateReason(reason));
     }
 
     @Override
@@ -479,12 +548,20 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         GridClient.ReadResult page = calls.read(new Query.Browse(name, offset, checkedBatch(max)));
         List<E> found = new ArrayList<>(decoded(page));
         while (found.size() < max && !page.bodies().isEmpty()) { // a page may be cut short by its byte limit
-            List<Long> sequences = page.sequences();
-            long next = sequences.get(sequences.size() - 1) + 1;
-            page = calls.read(new Query.BrowseFrom(name, next, max - found.size()));
+            page = calls.read(nextPage(page, max - found.size()));
             found.addAll(decoded(page));
         }
         return found;
+    }
+
+    /** Continues after the last element rather than at an offset, which concurrent polls and offers would shift. */
+    private Query nextPage(GridClient.ReadResult page, int max) {
+        int last = page.bodies().size() - 1;
+        long sequence = page.sequences().get(last);
+        return calls.level() < FeatureLevel.PRIORITIES
+                ? new Query.BrowseFrom(name, sequence + 1, max)
+                : new Query.BrowseAfter(
+                        name, Envelope.of(page.bodies().get(last)).priority(), sequence, max);
     }
 
     private List<E> decoded(GridClient.ReadResult page) {

@@ -76,7 +76,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
 
     @Override
     public long move(long sequence, String targetQueue) {
-        Names.check("queue", targetQueue);
+        Names.checkQueue(targetQueue);
         return audit.run(
                 "element-move",
                 target(sequence),

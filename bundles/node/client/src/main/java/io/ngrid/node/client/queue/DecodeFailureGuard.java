@@ -1,6 +1,7 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.api.Names;
 import io.ngrid.spi.Backoff;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -48,7 +49,7 @@ final class DecodeFailureGuard {
         this.nanoTime = nanoTime;
     }
 
-    private boolean isPaused() {
+    synchronized boolean isPaused() {
         return failures >= maxFailures;
     }
 
@@ -106,7 +107,8 @@ final class DecodeFailureGuard {
         boolean wasPaused = isPaused();
         failures++;
         lastError = String.valueOf(reason.getMessage());
-        LOG.warn("queue={} dead_letters=1 reason=\"{}\"", queue, lastError);
+        LOG.warn(
+                "queue={} {}=1 reason=\"{}\"", queue, Names.isTemporary(queue) ? "dropped" : "dead_letters", lastError);
         if (isPaused()) {
             nextReceiveNanos = now + PAUSE_NANOS;
             if (!wasPaused) {

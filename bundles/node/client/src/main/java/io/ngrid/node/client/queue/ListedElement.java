@@ -66,6 +66,17 @@ final class ListedElement<E> implements QueueElement<E> {
     }
 
     @Override
+    public int priority() {
+        return Envelope.of(body).priority();
+    }
+
+    @Override
+    public Optional<Duration> timeToLive() {
+        long nanos = Envelope.of(body).ttlNanos();
+        return nanos == 0 ? Optional.empty() : duration(nanos);
+    }
+
+    @Override
     public byte[] bytes() {
         return Envelope.payload(body.clone());
     }

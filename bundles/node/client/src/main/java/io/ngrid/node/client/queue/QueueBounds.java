@@ -26,7 +26,7 @@ final class QueueBounds {
 
     /**
      * A sequence above all elements that stay ready during this call, and not above any that is offered after it. Takes at most four reads
-     * on a quiet queue, and a logarithmic number more under concurrent writes.
+     * on a quiet queue, and a logarithmic number more under concurrent writes, or if priorities deliver the newest element before others.
      *
      * @param from a lower bound of the result
      */

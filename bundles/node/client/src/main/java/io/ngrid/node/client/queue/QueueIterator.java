@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * A weakly consistent iterator that reads pages and omits elements offered after its creation. If an element cannot be
+ * A weakly consistent iterator that reads pages in the order of sequences [Q38], and omits elements offered after its creation. If an element cannot be
  * decoded, {@link #next} throws and moves past it; the element stays in the queue.
  */
 final class QueueIterator<E> implements Iterator<E> {

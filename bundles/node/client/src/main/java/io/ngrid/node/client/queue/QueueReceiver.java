@@ -7,6 +7,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.CodecUnavailableException;
+import io.ngrid.api.consumer.ForwardingDelivery;
 import io.ngrid.api.consumer.WorkerDelivery;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
@@ -24,8 +25,12 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -68,17 +73,14 @@ final class QueueReceiver<E> {
     }
 
     List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
-        if (max < 1 || max > DistributedQueue.MAX_RECEIVE) {
-            throw new IllegalArgumentException(
-                    "max = " + max + " is not allowed: 1 to " + DistributedQueue.MAX_RECEIVE);
-        }
+        checkCount("max", max);
         long leaseNanos = DurationLimits.lease(lease);
         long waitNanos = DurationLimits.saturatedNanos(wait);
         Failures.requireLevel(client, calls.levelInterruptibly(), "deliveries");
         long deadline = System.nanoTime() + Math.max(0, waitNanos);
         long remaining = waitNanos;
         while (true) {
-            meter.get().called(System.nanoTime(), Math.min(remaining, calls.timeoutNanos()));
+            onCalled(Math.min(remaining, calls.timeoutNanos()));
             if (!awaitPermission(deadline)) {
                 return List.of();
             }
@@ -94,8 +96,61 @@ final class QueueReceiver<E> {
         }
     }
 
+    CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
+        checkCount("max", max);
+        return start(
+                new DeliveryAction.Receive(queue, max, DurationLimits.lease(lease)),
+                "deliveries",
+                DurationLimits.saturatedNanos(wait));
+    }
+
+    CompletableFuture<List<Delivery<E>>> receiveChosen(List<Long> sequences, Duration lease) {
+        List<Long> chosen = List.copyOf(sequences);
+        checkCount("the number of sequences", chosen.size());
+        return start(
+                new DeliveryAction.ReceiveChosen(queue, chosen, DurationLimits.lease(lease)),
+                "receives of chosen elements",
+                0);
+    }
+
+    CompletableFuture<List<Delivery<E>>> receiveFollowing(
+            Collection<? extends Delivery<E>> held, int max, Duration lease) {
+        checkCount("the number of deliveries", held.size());
+        checkCount("max", max);
+        List<DeliveryRef> refs =
+                held.stream().map(delivery -> unwrap(delivery).ref()).toList();
+        return start(
+                new DeliveryAction.ReceiveFollowing(queue, refs, max, DurationLimits.lease(lease)),
+                "receives of following elements",
+                0);
+    }
+
+    private CompletableFuture<List<Delivery<E>>> start(DeliveryAction.Leasing action, String feature, long waitNanos) {
+        return new AsyncReceive<>(this, calls, client.leaseClock(), action, feature, waitNanos).start();
+    }
+
+    private static void checkCount(String name, int count) {
+        if (count < 1 || count > DistributedQueue.MAX_RECEIVE) {
+            throw new IllegalArgumentException(
+                    name + " = " + count + " is not allowed: 1 to " + DistributedQueue.MAX_RECEIVE);
+        }
+    }
+
+    void onCalled(long waitNanos) {
+        meter.get().called(System.nanoTime(), waitNanos);
+    }
+
+    boolean isPausedByDecodeFailures() {
+        return guard.isPaused();
+    }
+
+    /** Limits a receive to the batch size that the guard allows. */
+    DeliveryAction.Receive limited(DeliveryAction.Receive receive) {
+        return new DeliveryAction.Receive(queue, guard.batchSize(receive.max()), receive.leaseNanos());
+    }
+
     /** Waits until the guard allows a receive. Returns false if the deadline passes first. */
-    private boolean awaitPermission(long deadline) throws InterruptedException {
+    boolean awaitPermission(long deadline) throws InterruptedException {
         DecodeFailureGuard.Decision decision = guard.awaitDecision(deadline);
         while (decision == DecodeFailureGuard.Decision.PROBE && !probe()) {
             decision = guard.awaitDecision(deadline);
@@ -131,8 +186,11 @@ final class QueueReceiver<E> {
         }
         GridState state = client.state();
         QueueState local = state == null ? null : state.queue(queue);
+        long newest = local == null ? 0 : Math.max(0, local.tail() - NEWEST_SAMPLE);
+        if (local != null && local.usesPriorities()) { // the newest are then not the last in delivery order
+            samples.add(new Query.BrowseFrom(queue, newest, NEWEST_SAMPLE));
+        }
         if (local != null && local.held().blocked() > 0) {
-            long newest = Math.max(0, local.tail() - NEWEST_SAMPLE);
             samples.add(new Query.Listing(queue, ElementState.DELAYED, 0, DecodeFailureGuard.PROBE_SIZE));
             samples.add(new Query.Listing(queue, ElementState.DELAYED, newest, NEWEST_SAMPLE));
         }
@@ -154,7 +212,8 @@ final class QueueReceiver<E> {
         return false;
     }
 
-    private List<Delivery<E>> received(GridClient.WriteResult response, long leaseNanos, long calledAt)
+    /** Decodes the elements of a response, and settles those that cannot be decoded. */
+    List<Delivery<E>> received(GridClient.WriteResult response, long leaseNanos, long calledAt)
             throws InterruptedException {
         Result.Received received = Failures.expect(Result.Received.class, response);
         lastReceived = received.sequences().isEmpty() ? null : received;
@@ -164,12 +223,17 @@ final class QueueReceiver<E> {
         long sentAt = calledAt + Math.min(response.unsentNanos(), receivedAt - calledAt);
         ConsumerMeter consumer = meter.get();
         List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
+        Set<String> returnedKeys = new HashSet<>();
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
             DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
+            Envelope envelope = Envelope.of(response.bodies().get(i));
+            String key = envelope.orderingKey();
+            if (key != null && returnedKeys.contains(key)) {
+                continue; // the return of its predecessor ends its lease [Q41]
+            }
             try {
-                Envelope envelope = Envelope.of(response.bodies().get(i));
                 E element = decoder.decode(response.bodies().get(i), sequence, "received");
                 readable.add(new ClusterDelivery<>(
                         client,
@@ -192,11 +256,15 @@ final class QueueReceiver<E> {
                     throw new InterruptedException(
                             "interrupted while decoding; the elements are returned to queue " + queue);
                 }
-                settle(
-                        guard.mayReject(e)
-                                ? ClusterDelivery.rejection(
-                                        client, id, attempt, DeliveryAction.truncateReason(e.getMessage()))
-                                : new DeliveryAction.Nack(id, 0, false, ""));
+                if (guard.mayReject(e)) {
+                    settle(ClusterDelivery.rejection(
+                            client, id, attempt, DeliveryAction.truncateReason(e.getMessage())));
+                } else {
+                    settle(new DeliveryAction.Nack(id, 0, false, ""));
+                    if (key != null) {
+                        returnedKeys.add(key);
+                    }
+                }
             }
         }
         return readable;
@@ -220,21 +288,27 @@ final class QueueReceiver<E> {
                 queue,
                 interrupted,
                 Printable.message(failure.getMessage()));
-        for (long sequence : received.sequences()) {
-            DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
-            settle(
-                    sequence == interrupted
-                            ? new DeliveryAction.Nack(
-                                    id, RETRY_DELAY_NANOS, true, DeliveryAction.truncateReason(failure.getMessage()))
-                            : new DeliveryAction.Nack(id, 0, false, ""));
-        }
+        // First, because the return of an earlier element of its key would make it stale [Q41].
+        settle(new DeliveryAction.Nack(
+                new DeliveryRef(queue, received.queue(), interrupted, received.receipt()),
+                RETRY_DELAY_NANOS,
+                true,
+                DeliveryAction.truncateReason(failure.getMessage())));
+        releaseBatch(received); // has no effect on that one
     }
 
     /** Returns a batch to the queue without counting an attempt. */
-    private void releaseBatch(Result.Received received) {
+    void releaseBatch(Result.Received received) {
         for (long sequence : received.sequences()) {
             settle(new DeliveryAction.Nack(
                     new DeliveryRef(queue, received.queue(), sequence, received.receipt()), 0, false, ""));
+        }
+    }
+
+    /** Releases deliveries that have not reached their caller. */
+    void release(List<Delivery<E>> deliveries) {
+        for (Delivery<E> delivery : deliveries) {
+            var unused = unwrap(delivery).startReturn(0, false, "", calls.timeoutNanos());
         }
     }
 
@@ -257,7 +331,20 @@ final class QueueReceiver<E> {
         return Boolean.TRUE.equals(answer.settings().deliveries().strict());
     }
 
-    Delivery<E> resume(Delivery<E> delivery) {
+    /** The delivery on this node that shares its lease with a caller's, which may be wrapped or come from another node. */
+    @SuppressWarnings("unchecked") // a wrapper has the element of its delegate
+    ClusterDelivery<E> unwrap(Delivery<E> delivery) {
+        Delivery<E> inner = Objects.requireNonNull(delivery, "delivery");
+        while (inner instanceof ForwardingDelivery<?> wrapper) {
+            inner = (Delivery<E>) wrapper.delegate();
+        }
+        if (inner instanceof ClusterDelivery<E> own && !own.ref().queue().equals(queue)) {
+            throw new IllegalArgumentException(own + " is not a delivery of queue " + queue);
+        }
+        return resume(inner);
+    }
+
+    ClusterDelivery<E> resume(Delivery<E> delivery) {
         DeliveryId id = delivery.id();
         ClusterDelivery<E> original = delivery instanceof ClusterDelivery<E> own ? own : null;
         // After an update of the node bundle, the original has another class loader.

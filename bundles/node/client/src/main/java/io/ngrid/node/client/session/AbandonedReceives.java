@@ -26,7 +26,7 @@ final class AbandonedReceives {
     private final Map<Key, String> queues = new LinkedHashMap<>();
 
     /** Records an abandoned receive that may have been executed. */
-    void add(UUID session, long sequence, DeliveryAction.Receive receive) {
+    void add(UUID session, long sequence, DeliveryAction.Leasing receive) {
         queues.put(new Key(session, sequence), receive.queue());
         if (queues.size() > MAX_TRACKED) {
             queues.remove(queues.keySet().iterator().next());

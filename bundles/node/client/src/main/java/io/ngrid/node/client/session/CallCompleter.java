@@ -277,7 +277,7 @@ final class CallCompleter {
     }
 
     private void closeSequence(PendingWrite write) {
-        if (write.action instanceof DeliveryAction.Receive receive && !write.knownNotExecuted()) {
+        if (write.action instanceof DeliveryAction.Leasing receive && !write.knownNotExecuted()) {
             abandonedReceives.add(writes.session(), write.sequence, receive);
         }
         writes.settle(write);

@@ -83,7 +83,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
      */
     Action request() {
         if (refusal != null) { // only a receive gets the stored result without its expired leases [Q9]
-            return action instanceof DeliveryAction.Receive receive
+            return action instanceof DeliveryAction.Leasing receive
                     ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())
                     : new QueueAction.Poll("", 0);
         }
@@ -100,7 +100,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     /** See {@link WriteResult#unsentNanos}. */
     long unsentNanos() {
-        return action instanceof DeliveryAction.Receive ? Math.max(0, sentNanos - startNanos) : 0;
+        return action instanceof DeliveryAction.Leasing ? Math.max(0, sentNanos - startNanos) : 0;
     }
 
     boolean waits() {

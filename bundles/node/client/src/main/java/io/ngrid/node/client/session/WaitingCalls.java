@@ -23,6 +23,8 @@ final class WaitingCalls {
     private static final WriteResult EMPTY_POLL = new WriteResult(new Result.Polled(0, List.of()), List.of());
     private static final WriteResult NOTHING_RECEIVED = new WriteResult(Result.Received.NOTHING, List.of());
     private static final WriteResult FULL = new WriteResult(new Result.Flag(false), List.of());
+    private static final WriteResult FULL_WITH_OPTIONS =
+            new WriteResult(new Result.Offered(Result.Verdict.FULL, 0), List.of());
 
     private record Key(String queue, boolean room) {}
 
@@ -102,19 +104,22 @@ final class WaitingCalls {
     }
 
     static boolean waitsForRoom(PendingWrite call) {
-        return call.action instanceof QueueAction.Offer;
+        return call.action instanceof QueueAction.Offer || call.action instanceof QueueAction.OfferWith;
     }
 
     /** The result of a call whose wait has expired. */
     static WriteResult expiredResult(PendingWrite call) {
         if (waitsForRoom(call)) {
-            return FULL;
+            return call.action instanceof QueueAction.OfferWith ? FULL_WITH_OPTIONS : FULL;
         }
         return call.action instanceof DeliveryAction.Receive ? NOTHING_RECEIVED : EMPTY_POLL;
     }
 
     static String queue(PendingWrite call) {
         if (call.action instanceof QueueAction.Offer offer) {
+            return offer.queue();
+        }
+        if (call.action instanceof QueueAction.OfferWith offer) {
             return offer.queue();
         }
         if (call.action instanceof QueueAction.Poll poll) {

@@ -180,6 +180,37 @@ class WithheldElementsTest {
         assertThat(counts().dead()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void elementDoesNotStartAfterItsOwnTimeToLive(boolean entryMarksTheTime) {
+        grid.raiseLevel();
+        queue.offerAll(
+                THREE, element -> element.equals("b") ? OfferOptions.NONE.withTimeToLive(TTL) : OfferOptions.NONE);
+        consume(2);
+        await().until(() -> started.size() == 1 && counts().inFlight() == 3);
+        if (entryMarksTheTime) {
+            grid.advanceLogTime(TTL.multipliedBy(2));
+            assertStartsBeforeNewElement("a1", "c1");
+            await().until(() -> counts().expired() == 1);
+            assertThat(counts().dead()).isZero();
+        } else {
+            grid.silence(true);
+            grid.skip(TTL.multipliedBy(2));
+            gate.complete(true);
+            await().until(() -> started.contains("c1"));
+            assertThat(started).containsExactly("a1", "c1");
+        }
+    }
+
+    @Test
+    void onlyPrefetchedElementsPrecedeALaterOneWithAHigherPriority() {
+        grid.raiseLevel();
+        prefetch();
+        queue.offer("d");
+        queue.offer("urgent", OfferOptions.NONE.withPriority(9));
+        assertStartsBeforeNewElement("a1", "b1", "c1", "urgent1", "d1");
+    }
+
     /** No entry marks the expiry of an element in flight, so the replica's log time is old. */
     @Test
     void expiryIsNoticedWhileNothingIsWritten() {

@@ -14,6 +14,8 @@ import io.ngrid.api.SessionExpiredException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
@@ -23,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ClientProxyTest {
@@ -187,14 +191,35 @@ class ClientProxyTest {
         assertThat(offer).isCompleted();
     }
 
-    @Test
-    void releasesElementsOfTimedOutReceive() {
+    static List<DeliveryAction.Leasing> receives() {
+        return List.of(
+                new DeliveryAction.Receive("q", 2, 1_000),
+                new DeliveryAction.ReceiveChosen("q", List.of(8L, 9L), 1_000),
+                new DeliveryAction.ReceiveFollowing("q", List.of(new DeliveryRef("q", 1, 6, 32)), 2, 1_000));
+    }
+
+    /** An invalid poll would get the stored result with its expired leases [Q9]. */
+    @ParameterizedTest
+    @MethodSource("receives")
+    void asksForTheOutcomeOfARefusedReceiveWithAReceive(DeliveryAction.Leasing receive) {
         script.connected();
-        PendingWrite inTime = script.receive();
+        script.receive(receive);
+        script.leader("n2");
+        script.sent();
+        script.reject(1, RejectReason.STORAGE_FULL);
+        script.advanceMillis(100);
+        assertThat(script.sent()).containsExactly("write 1 floor 1 resent invalid receive");
+    }
+
+    @ParameterizedTest
+    @MethodSource("receives")
+    void releasesElementsOfTimedOutReceive(DeliveryAction.Leasing receive) {
+        script.connected();
+        PendingWrite inTime = script.receive(receive);
         script.received(1, 7);
         script.received(1, 7); // the response to another attempt
         assertThat(inTime).isCompleted();
-        PendingWrite late = script.receive();
+        PendingWrite late = script.receive(receive);
         script.advanceMillis(ProxyScript.TIMEOUT);
         assertThat(errorOf(late)).isInstanceOf(OutcomeUnknownException.class);
         script.sent();

@@ -72,7 +72,10 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite receive() {
-        DeliveryAction receive = new DeliveryAction.Receive("q", 2, 1_000 * MILLI);
+        return receive(new DeliveryAction.Receive("q", 2, 1_000 * MILLI));
+    }
+
+    PendingWrite receive(DeliveryAction.Leasing receive) {
         return submit(new PendingWrite(receive, now, 0, TIMEOUT * MILLI, NO_OWNER));
     }
 
