@@ -43,7 +43,7 @@ final class LegacyDeadLetterQueue {
         return calls.writeInternal(new QueueAction.Offer(name, bodies), GridClient.WriteResult::flag);
     }
 
-    /** Moves elements back to the tail of the source queue. Each move is atomic. */
+    /** Moves elements back to the tail of the source queue, in the order of sequences as a move requires. Each move is atomic. */
     long redrive(long max) {
         if (ClusterCalls.read(client, new Query.QueueSize(name), calls.timeoutNanos())
                 .isUnknownName()) {
@@ -52,7 +52,7 @@ final class LegacyDeadLetterQueue {
         long end = new QueueBounds(name, calls).end(0);
         long moved = 0;
         while (moved < max) {
-            GridClient.ReadResult page = calls.read(new Query.Browse(name, 0, (int) Math.min(PAGE, max - moved)));
+            GridClient.ReadResult page = calls.read(new Query.BrowseFrom(name, 0, (int) Math.min(PAGE, max - moved)));
             List<Long> sequences =
                     page.sequences().stream().filter(sequence -> sequence < end).toList();
             if (sequences.isEmpty()) {
@@ -80,6 +80,6 @@ final class LegacyDeadLetterQueue {
     }
 
     private boolean isHead(long sequence) {
-        return calls.read(new Query.Browse(name, 0, 1)).sequences().contains(sequence);
+        return calls.read(new Query.BrowseFrom(name, 0, 1)).sequences().contains(sequence);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.GridClient;
@@ -174,5 +175,19 @@ class QueueBulkOperationsTest {
         assertThat(queue.contains(null)).isFalse();
         assertThat(queue.containsAll(Collections.singleton(null))).isFalse();
         assertThat(queue.remove(null)).isFalse();
+    }
+
+    @Test
+    void legacyDeadLettersAreRedrivenInTheOrderOfTheirSequences() {
+        try (OneNodeGrid upgraded = new OneNodeGrid()) {
+            ClusterQueue<String> jobs = upgraded.queue("jobs");
+            ClusterQueue<byte[]> legacy = upgraded.bytesQueue("jobs.dlq");
+            jobs.clear();
+            legacy.offer(new byte[] {'a'});
+            upgraded.raiseLevel();
+            legacy.offer(new byte[] {'b'}, OfferOptions.NONE.withPriority(9));
+            assertThat(jobs.redrive(10)).isEqualTo(2);
+            assertThat(jobs).containsExactly("a", "b");
+        }
     }
 }
