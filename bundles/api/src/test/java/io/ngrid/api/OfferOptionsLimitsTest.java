@@ -43,6 +43,26 @@ class OfferOptionsLimitsTest {
     }
 
     @Test
+    void priorityIsZeroToNine() {
+        assertThat(NONE.priority()).isEqualTo(4);
+        assertThat(NONE.withPriority(0).priority()).isZero();
+        assertThat(NONE.withPriority(9).priority()).isEqualTo(9);
+        assertRejected(() -> NONE.withPriority(-1), "0 to 9");
+        assertRejected(() -> NONE.withPriority(10), "0 to 9");
+    }
+
+    @Test
+    void timeToLiveIsOneMillisecondTo3660Days() {
+        Duration min = Duration.ofMillis(1);
+        Duration max = Duration.ofDays(3_660);
+        assertThat(NONE.timeToLive()).isEmpty();
+        assertThat(NONE.withTimeToLive(min).timeToLive()).contains(min);
+        assertThat(NONE.withTimeToLive(max).timeToLive()).contains(max);
+        assertRejected(() -> NONE.withTimeToLive(min.minusNanos(1)), "1 ms to 3660 days");
+        assertRejected(() -> NONE.withTimeToLive(max.plusNanos(1)), "1 ms to 3660 days");
+    }
+
+    @Test
     void onlyADeduplicationKeyMayContainAnUnpairedSurrogate() {
         assertThat(NONE.withOrderingKey("\uD83D\uDE00").orderingKey()).contains("\uD83D\uDE00");
         assertThat(NONE.withDeduplicationKey("\uD83D").deduplicationKey()).contains("\uD83D");

@@ -3,7 +3,9 @@ package io.ngrid.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
@@ -11,6 +13,7 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.loop.NodeDependencies;
@@ -24,16 +27,71 @@ import io.ngrid.transport.NettyTransportFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster at feature level 7 refuses offer options, expiries and locks, and changes nothing [U1]. */
+/** A cluster refuses the options and calls of higher feature levels, and changes nothing [U1]. */
 class OptionsBelowTheirLevelTest {
     @Test
     void callsAreNotExecuted(@TempDir Path directory) {
+        try (RunningNode node = node(directory, FeatureLevel.OFFER_OPTIONS - 1)) {
+            node.start();
+            assertRefusals(node);
+        }
+    }
+
+    @Test
+    void prioritiesChoicesAndLargeStepsAreNotExecuted(@TempDir Path directory) throws InterruptedException {
+        try (RunningNode node = node(directory, FeatureLevel.PRIORITIES - 1)) {
+            node.start();
+            DistributedQueue<String> queue = node.queue("q", Codecs.string());
+            DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
+            Duration hour = Duration.ofHours(1);
+            queue.offer("plain", OfferOptions.NONE.withPriority(OfferOptions.DEFAULT_PRIORITY));
+            Delivery<String> delivery = queue.receive(Duration.ZERO, hour).orElseThrow();
+            for (OfferOptions options :
+                    List.of(OfferOptions.NONE.withPriority(5), OfferOptions.NONE.withTimeToLive(hour))) {
+                assertLacks("priorities", () -> queue.offer("a", options));
+                assertLacks("priorities", () -> queue.offerAsync("a", options).join());
+                assertLacks("priorities", () -> node.atomically(queue.offering("a", options)));
+                assertLacks(
+                        "priorities",
+                        () -> node.atomically(new OperationId("p", 1), List.of(queue.offering("a", options))));
+                assertLacks("priorities", () -> delivery.ackWith(queue.offering("a", options)));
+            }
+            assertLacks("offers with options that wait", () -> queue.offer("a", OfferOptions.NONE, hour));
+            assertLacks("batches with options", () -> queue.offerAll(List.of("a"), element -> OfferOptions.NONE));
+            assertLacks(
+                    "receives of chosen",
+                    () -> queue.receiveChosenAsync(List.of(1L), hour).join());
+            assertLacks(
+                    "receives of following",
+                    () -> queue.receiveFollowingAsync(List.of(delivery), 1, hour)
+                            .join());
+
+            List<AtomicPart> parts = new ArrayList<>(Collections.nCopies(500, map.expecting("k", 0)));
+            parts.addAll(Collections.nCopies(500, map.removing("k")));
+            assertThat(node.atomically(parts).isDone()).isTrue();
+            assertLacks(
+                    "atomic steps of more than 1000 parts", () -> delivery.ackWith(parts.toArray(AtomicPart[]::new)));
+
+            delivery.release();
+            assertThat(queue).containsExactly("plain");
+        }
+    }
+
+    private static void assertLacks(String feature, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOf(NotExecutedException.class)
+                .hasMessageContaining("feature level 9, which lacks " + feature);
+    }
+
+    private static RunningNode node(Path directory, int level) {
         NGridConfig config = Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory)
@@ -47,12 +105,9 @@ class OptionsBelowTheirLevelTest {
                 () -> storage.disk(directory),
                 new ThreadLanes(config.nodeId()),
                 new Random(),
-                FeatureLevel.OFFER_OPTIONS - 1,
+                level,
                 InstantSource.system());
-        try (RunningNode node = new RunningNode(config, dependencies)) {
-            node.start();
-            assertRefusals(node);
-        }
+        return new RunningNode(config, dependencies);
     }
 
     private static void assertRefusals(RunningNode node) {
