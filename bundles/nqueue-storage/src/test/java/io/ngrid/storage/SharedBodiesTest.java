@@ -10,6 +10,7 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.FileCheck;
@@ -20,6 +21,7 @@ import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.node.DirectoryCheck;
+import io.ngrid.storage.node.NodeStorage;
 import io.ngrid.storage.node.SavedFiles;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
@@ -158,6 +160,37 @@ class SharedBodiesTest {
         model.group.checkpoints().publish();
 
         assertThat(model.group.bodies().read(7, 1)).isEqualTo(body);
+    }
+
+    /** The body is a copy, as for a single offer, so the store has to find it in the entry for each of the queues. */
+    @Test
+    void queuesThatGetTheSameBodyShareItUntilTheLastReleasesIt() throws IOException {
+        load(model, 6);
+        ChangeLog log = model.group.log();
+        long index = log.last().index() + 1;
+        byte[] body = "x".repeat(6_000).getBytes(ISO_8859_1);
+        LogEntry entry = new LogEntry(index, 2, 0, EntryKind.COMMAND, body.clone());
+        log.append(1_000, List.of(entry, new LogEntry(index + 1, 2, 0, EntryKind.COMMAND, new byte[1])));
+        log.flush(1_000);
+        Bodies bodies = model.group.bodies();
+        int before = links(model.disk).size();
+
+        bodies.applying(entry);
+        LongStream.rangeClosed(7, 9).forEach(queue -> bodies.put(queue, 1, body));
+        publishCheckpoint(index);
+        assertThat(links(model.disk)).hasSize(before + 3);
+
+        LongStream.rangeClosed(7, 8).forEach(queue -> bodies.release(queue, 1, 1));
+        publishCheckpoint(index + 1);
+        assertThat(model.disk.files()).noneMatch(file -> file.matches(".*queues/[78]/.*"));
+        try (NodeStorage restarted = NodeStorage.open(model.disk.crash(Loss.ALL), OPTIONS, new Random(1))) {
+            assertThat(restarted.openGroup().bodies().read(9, 1)).isEqualTo(body);
+        }
+    }
+
+    private void publishCheckpoint(long index) {
+        model.group.checkpoints().write(model.group.bodies().freeze(index, 2, 0), out -> {}, queue -> sequence -> true);
+        model.group.checkpoints().publish();
     }
 
     @Test

@@ -21,6 +21,13 @@ final class BodyLocator {
     /** Commands list their bodies in order, so each search continues after the previous match. */
     private int position;
 
+    /** The last body that was searched for, and its offset. A publication adds the same one to each subscription [Q36]. */
+    private byte[] lastData = payload;
+
+    private int lastStart;
+    private int lastEnd;
+    private int lastOffset;
+
     /**
      * The location of a batch of bodies.
      *
@@ -37,6 +44,7 @@ final class BodyLocator {
         index = entry.index();
         payload = entry.payload();
         position = 0;
+        lastData = payload;
     }
 
     /** Returns null if no large body of the batch was found. */
@@ -46,7 +54,7 @@ final class BodyLocator {
         for (int i = 0; i < starts.length; i++) {
             int offset = ends[i] - starts[i] < largeBodyBytes
                     ? NOT_FOUND
-                    : data == payload ? starts[i] : search(data, starts[i], ends[i]);
+                    : data == payload ? starts[i] : find(data, starts[i], ends[i]);
             if (offset != NOT_FOUND) {
                 if (offsets == null) {
                     offsets = new int[starts.length];
@@ -57,6 +65,16 @@ final class BodyLocator {
             }
         }
         return offsets == null ? null : new Origin(index, offsets);
+    }
+
+    private int find(byte[] data, int from, int to) {
+        if (data != lastData || from != lastStart || to != lastEnd) {
+            lastData = data;
+            lastStart = from;
+            lastEnd = to;
+            lastOffset = search(data, from, to);
+        }
+        return lastOffset;
     }
 
     private int search(byte[] data, int from, int to) {

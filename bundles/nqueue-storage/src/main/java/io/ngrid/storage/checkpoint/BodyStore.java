@@ -3,6 +3,7 @@ package io.ngrid.storage.checkpoint;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
+import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.Checkpoints.LiveBodies;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
@@ -95,6 +96,7 @@ public final class BodyStore implements Bodies {
     // Guarded by this.
     private @Nullable FrozenBounds activeFreeze;
     private BodyLocator locator = new BodyLocator(StorageOptions.NEVER);
+    private final PendingBodies.Copies copies = new PendingBodies.Copies();
     private final DeferredReleases deferred = new DeferredReleases();
 
     /** For each queue that was spilled during the active freeze, the last sequence whose release is deferred. */
@@ -172,7 +174,7 @@ public final class BodyStore implements Bodies {
                     "queue " + queue + ": body " + first + " is not after the last body " + to.lastPut);
         }
         to.lastPut = first + starts.length - 1;
-        to.memory.put(first, data, starts, ends, locator.locate(data, starts, ends));
+        to.memory.put(first, data, starts, ends, locator.locate(data, starts, ends), copies);
     }
 
     @Override
@@ -206,12 +208,12 @@ public final class BodyStore implements Bodies {
     }
 
     @Override
-    public Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes) {
+    public Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes, BodyFilter filter) {
         Queue from = queues.get(queue);
         Map<Long, byte[]> found = new HashMap<>();
         try {
             if (from != null) {
-                from.store.range(fromSequence, maxBytes, (sequence, time, body) -> found.put(sequence, body));
+                from.store.range(fromSequence, maxBytes, filter, (sequence, time, body) -> found.put(sequence, body));
             }
         } catch (IOException | StorageException e) { // the regular read will report the error
             LOG.debug("queue {} cannot be read ahead: {}", queue, e.getMessage());

@@ -79,6 +79,19 @@ final class PendingBodies {
         }
     }
 
+    /** Limits the copies of an array to its own size. Only a publication to several subscriptions can reach that [Q36]. */
+    static final class Copies {
+        private byte @Nullable [] source;
+        private long bytes;
+
+        @SuppressWarnings("ArrayEquals") // identifies the array
+        private boolean tryAdd(byte[] data, int length) {
+            bytes = length + (data == source ? bytes : 0);
+            source = data;
+            return bytes <= data.length;
+        }
+    }
+
     private static final class Chunk {
         final long first;
         final byte[] data;
@@ -88,7 +101,11 @@ final class PendingBodies {
         private final boolean[] released;
         private int remaining;
 
-        Chunk(long first, byte[] data, int[] starts, int[] ends, BodyLocator.@Nullable Origin origin) {
+        /** The part of the array that counts as this chunk's memory. */
+        private final int dataBytes;
+
+        Chunk(long first, byte[] data, int dataBytes, int[] starts, int[] ends, BodyLocator.@Nullable Origin origin) {
+            this.dataBytes = dataBytes;
             this.origin = origin;
             this.first = first;
             this.data = data;
@@ -99,7 +116,7 @@ final class PendingBodies {
         }
 
         long bytes() {
-            return OVERHEAD + data.length + (origin == null ? 9L : 13L) * released.length;
+            return OVERHEAD + dataBytes + (origin == null ? 9L : 13L) * released.length;
         }
 
         int payloadOffset(int at) {
@@ -146,22 +163,24 @@ final class PendingBodies {
     }
 
     /** Adds a batch of bodies with consecutive sequences. */
-    void put(long first, byte[] data, int[] starts, int[] ends, BodyLocator.@Nullable Origin origin) {
+    void put(long first, byte[] data, int[] starts, int[] ends, BodyLocator.@Nullable Origin origin, Copies copies) {
         int length = 0;
         for (int i = 0; i < starts.length; i++) {
             length += ends[i] - starts[i];
         }
         // Otherwise a command that alternates between queues would count towards the memory limit once per element.
-        Chunk chunk = length >= data.length / 2
-                ? new Chunk(first, data, starts, ends, origin)
-                : copy(first, data, starts, ends, length, origin);
+        boolean small = length < data.length / 2;
+        Chunk chunk = small && copies.tryAdd(data, length)
+                ? copy(first, data, starts, ends, length, origin)
+                : new Chunk(first, data, small ? length : data.length, starts, ends, origin);
         chunks.put(first, chunk);
         bytes.addAndGet(chunk.bytes());
     }
 
     private static Chunk copy(
             long first, byte[] data, int[] starts, int[] ends, int length, BodyLocator.@Nullable Origin origin) {
-        Chunk chunk = new Chunk(first, new byte[length], new int[starts.length], new int[starts.length], origin);
+        Chunk chunk =
+                new Chunk(first, new byte[length], length, new int[starts.length], new int[starts.length], origin);
         for (int i = 0; i < starts.length; i++) {
             chunk.starts[i] = i == 0 ? 0 : chunk.ends[i - 1];
             chunk.ends[i] = chunk.starts[i] + ends[i] - starts[i];

@@ -1,5 +1,6 @@
 package io.ngrid.storage.file;
 
+import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,6 +34,11 @@ public final class RecordReader {
 
     /** Reads the record at an offset and returns whether it is valid. If so, the accessors describe it. */
     public boolean read(long offset) throws IOException {
+        return readUnverified(offset) && hasValidChecksum();
+    }
+
+    /** Like {@link #read}, but checks only the position and length, which suffices to skip the record. */
+    public boolean readUnverified(long offset) throws IOException {
         if (offset < 0 || !load(offset, Records.HEADER)) {
             return false;
         }
@@ -41,12 +47,13 @@ public final class RecordReader {
             return false;
         }
         long size = Records.size(payload);
-        if (size > end - offset || size > Integer.MAX_VALUE || !load(offset, (int) size)) {
-            return false;
-        }
+        return size <= end - offset && size <= Integer.MAX_VALUE && load(offset, (int) size);
+    }
+
+    public boolean hasValidChecksum() {
         return view.getInt(recordStart)
                 == checksum.begin()
-                        .add(window, recordStart + Integer.BYTES, (int) size - Integer.BYTES)
+                        .add(window, recordStart + Integer.BYTES, (int) size() - Integer.BYTES)
                         .value();
     }
 
@@ -84,6 +91,11 @@ public final class RecordReader {
 
     public int kind() {
         return view.getInt(recordStart + 52);
+    }
+
+    public boolean isSelectedBy(BodyFilter filter) {
+        int from = recordStart + Records.HEADER;
+        return filter.selects(window, from, from + payloadLength());
     }
 
     public byte[] payload() {

@@ -1,5 +1,6 @@
 package io.ngrid.storage.segment;
 
+import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
@@ -30,6 +31,9 @@ public final class QueueSegment {
     private static final int FOOTER_FIXED_BYTES = 6 * Long.BYTES;
     private static final int WINDOW = 16 << 10;
     private static final int RANGE_WINDOW = 256 << 10;
+
+    /** A skipped record counts as this fraction of its size, which bounds a scan that selects little. */
+    private static final int SKIP_DIVISOR = 16;
 
     final String path;
     final int copy;
@@ -520,17 +524,28 @@ public final class QueueSegment {
      */
     public <E> long range(long fromSequence, long maxBytes, ElementFactory<E> factory, List<E> found)
             throws IOException {
+        return range(fromSequence, maxBytes, BodyFilter.ALL, factory, found);
+    }
+
+    /** As above, but skips the elements that a filter does not select, without verifying them. */
+    <E> long range(long fromSequence, long maxBytes, BodyFilter filter, ElementFactory<E> factory, List<E> found)
+            throws IOException {
         RecordReader reader = reader(length, (int) Math.min(RANGE_WINDOW - WINDOW, maxBytes) + WINDOW);
         long at = offsets.floor(fromSequence, SegmentHeader.BYTES);
         long size = 0;
         while (at < length) {
-            if (!reader.read(at)) {
+            boolean readable = reader.readUnverified(at);
+            if (readable && reader.kind() == Records.ELEMENT && !reader.isSelectedBy(filter)) {
+                size += reader.index() < fromSequence ? 0 : reader.size() / SKIP_DIVISOR;
+                if (size > maxBytes) {
+                    return maxBytes;
+                }
+            } else if (!readable || !reader.hasValidChecksum()) {
                 if (!found.isEmpty()) {
                     return maxBytes;
                 }
                 throw corruption(at, "invalid record while reading from element " + fromSequence);
-            }
-            if (reader.kind() == Records.ELEMENT && reader.index() >= fromSequence) {
+            } else if (reader.kind() == Records.ELEMENT && reader.index() >= fromSequence) {
                 size += reader.size(); // includes the header, so that empty elements count too
                 if (size > maxBytes && !found.isEmpty()) {
                     return maxBytes;

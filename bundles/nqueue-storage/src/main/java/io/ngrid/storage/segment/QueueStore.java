@@ -1,5 +1,6 @@
 package io.ngrid.storage.segment;
 
+import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.ShortageException;
@@ -431,11 +432,17 @@ public final class QueueStore {
      * @param maxBytes limit on the total record size; the first element is returned regardless
      */
     public <E> List<E> range(long fromSequence, long maxBytes, ElementFactory<E> factory) throws IOException {
+        return range(fromSequence, maxBytes, BodyFilter.ALL, factory);
+    }
+
+    /** As above, for the elements that a filter selects. The others count with a fraction of their size. */
+    public <E> List<E> range(long fromSequence, long maxBytes, BodyFilter filter, ElementFactory<E> factory)
+            throws IOException {
         List<E> found = new ArrayList<>();
         long remaining = maxBytes;
         for (QueueSegment segment : segments()) {
             if (segment.last >= fromSequence && remaining > 0) {
-                remaining -= segment.range(fromSequence, remaining, factory, found);
+                remaining -= segment.range(fromSequence, remaining, filter, factory, found);
             }
         }
         return found;

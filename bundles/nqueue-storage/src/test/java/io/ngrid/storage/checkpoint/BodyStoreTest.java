@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,8 @@ class BodyStoreTest {
     private static final int MANY = 3 * BodyStore.RELEASE_BATCH_SIZE;
     private static final Duration TIMEOUT = Timeouts.HANG;
 
-    private final BodyStore store = new BodyStore(new MemoryDisk(1), "bodies", 7, 1 << 20, new PinnedFiles());
+    private final MemoryDisk disk = new MemoryDisk(1);
+    private final BodyStore store = new BodyStore(disk, "bodies", 7, 1 << 20, new PinnedFiles());
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
 
     @AfterEach
@@ -179,5 +181,56 @@ class BodyStoreTest {
         }
         assertThat(store.memoryBytes()).isBetween(99_000L, 120_000L);
         assertThat(store.read(1, 2)).isEqualTo(Arrays.copyOfRange(command, 3_000, 3_990));
+    }
+
+    private void checkpoint(long index) throws IOException {
+        FrozenBounds frozen = freeze(index);
+        store.onPublished(frozen, store.write(frozen, queue -> sequence -> true));
+    }
+
+    @Test
+    void readsAheadOnlyTheSelectedBodiesAndBoundsTheScan() throws IOException {
+        put(1, MANY);
+        checkpoint(1);
+
+        Map<Long, byte[]> found = store.readAhead(QUEUE, 100, 1 << 20, (data, from, to) -> data[from] == 7);
+        assertThat(found).hasSize((MANY - 7) / 256).allSatisfy((sequence, body) -> {
+            assertThat(sequence % 256).isEqualTo(7);
+            assertThat(body).containsExactly(7);
+        });
+
+        int[] tested = {0};
+        assertThat(store.readAhead(QUEUE, 1, 1_000, (data, from, to) -> ++tested[0] < 0))
+                .isEmpty();
+        assertThat(tested[0]).isBetween(100, 400);
+    }
+
+    @Test
+    void copiesNoMoreThanTheSizeOfAnArrayHoweverManyQueuesGetAPartOfIt() {
+        byte[] entry = new byte[1_000];
+        for (long queue = 1; queue <= 100; queue++) {
+            store.put(queue, 1, entry, new int[] {0}, new int[] {400});
+        }
+        entry[0] = 1; // shows which queues share the array
+
+        assertThat(LongStream.rangeClosed(1, 100).filter(queue -> store.read(queue, 1)[0] == 0))
+                .hasSize(2);
+        assertThat(store.memoryBytes()).isBetween(40_000L, 60_000L);
+        LongStream.rangeClosed(1, 100).forEach(queue -> store.release(queue, 1, 1));
+        assertThat(store.memoryBytes()).isZero();
+    }
+
+    @Test
+    void queuesThatEndBeforeACheckpointCostNoWriteAndAreForgotten() throws IOException {
+        MemoryDisk.Counters before = disk.counters();
+        for (long queue = 1; queue <= 1_000; queue++) {
+            store.put(queue, 1, body(1));
+            store.release(queue, 1, 1);
+        }
+        checkpoint(1);
+
+        assertThat(disk.counters().bytesWritten()).isEqualTo(before.bytesWritten());
+        assertThat(disk.counters().forces()).isEqualTo(before.forces());
+        assertThat(freeze(2).bounds()).isEmpty();
     }
 }

@@ -69,9 +69,10 @@ public interface Bodies {
      * @param queue the queue's creation index
      * @param fromSequence the first sequence to read, if it exists
      * @param maxBytes the size limit, which the last body may exceed
+     * @param filter selects the bodies. The others count towards the limit with a fraction of their size
      * @return the bodies by sequence; may be empty
      */
-    default Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes) {
+    default Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes, BodyFilter filter) {
         return Map.of();
     }
 

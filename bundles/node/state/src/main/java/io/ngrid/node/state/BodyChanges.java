@@ -4,13 +4,17 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.BodyChange.Put;
 import io.ngrid.node.state.BodyChange.Release;
 import io.ngrid.spi.storage.Bodies;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Applies the changes of an entry to the body store. Adjacent ones are merged, because the store has a fixed cost per call. */
 public final class BodyChanges {
     private BodyChanges() {}
 
-    public static void apply(List<BodyChange> changes, Bodies bodies) {
+    public static void apply(List<BodyChange> ofEntry, Bodies bodies) {
+        List<BodyChange> changes = hasCopies(ofEntry) ? byQueue(ofEntry) : ofEntry;
         for (int from = 0; from < changes.size(); ) {
             int to = from + 1;
             while (to < changes.size() && areAdjacent(changes.get(to - 1), changes.get(to))) {
@@ -33,6 +37,39 @@ public final class BodyChanges {
             }
             from = to;
         }
+    }
+
+    /** Whether two queues get the same body, as the subscriptions of a topic do [Q36]. */
+    @SuppressWarnings("ReferenceEquality") // equal content is a coincidence
+    private static boolean hasCopies(List<BodyChange> changes) {
+        Slice previous = null;
+        for (int i = 0; i < changes.size(); i++) { // on the hot path, so no iterator
+            if (changes.get(i) instanceof Put put) {
+                if (put.body() == previous) {
+                    return true;
+                }
+                previous = put.body();
+            }
+        }
+        return false;
+    }
+
+    /** Makes the new bodies of each queue adjacent. Releases come last, which is safe because no sequence is used twice. */
+    private static List<BodyChange> byQueue(List<BodyChange> changes) {
+        Map<Long, List<BodyChange>> puts = new LinkedHashMap<>();
+        List<BodyChange> releases = new ArrayList<>();
+        for (BodyChange change : changes) {
+            if (change instanceof Put || change instanceof BodyChange.PutAll) {
+                long queue = change instanceof Put put ? put.queue() : ((BodyChange.PutAll) change).queue();
+                puts.computeIfAbsent(queue, key -> new ArrayList<>()).add(change);
+            } else {
+                releases.add(change);
+            }
+        }
+        List<BodyChange> sorted = new ArrayList<>(changes.size());
+        puts.values().forEach(sorted::addAll);
+        sorted.addAll(releases);
+        return sorted;
     }
 
     @SuppressWarnings("ArrayEquals") // the bodies must be in the same array

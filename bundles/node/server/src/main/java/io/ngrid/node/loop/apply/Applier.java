@@ -10,6 +10,7 @@ import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.FrozenBodies;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -18,6 +19,9 @@ import java.util.List;
  * it without locking.
  */
 public final class Applier {
+    /** Publications can reach this within the batches in flight, because each adds its body to many queues [Q36]. */
+    static final long MAX_BODIES_BYTES = ApplyScheduler.MAX_BODIES_IN_MEMORY + 2 * ApplyScheduler.MAX_IN_FLIGHT_BYTES;
+
     /** Notified of each batch, on the thread that applied it. */
     public interface Listener {
         /**
@@ -55,6 +59,9 @@ public final class Applier {
     /** Whether a batch was started but not finished, so the body store may be ahead of the state. Guarded by this. */
     private boolean partiallyApplied;
 
+    /** Whether the last batch was not applied completely. Guarded by this. */
+    private boolean cutShort;
+
     public Applier(GridState state, Bodies bodies, Listener listener) {
 
         this.state = state;
@@ -67,7 +74,10 @@ public final class Applier {
         return state;
     }
 
-    /** Applies a batch. After an exception the state and the bodies are inconsistent, so all later calls fail. */
+    /**
+     * Applies a batch, or as much of it as the memory for bodies allows. Later batches then have no effect until the rest is submitted
+     * again. After an exception the state and the bodies are inconsistent, so all later calls fail.
+     */
     public synchronized void apply(List<LogEntry> entries) {
         checkConsistent();
         partiallyApplied = true;
@@ -79,6 +89,12 @@ public final class Applier {
         int count = 0;
 
         for (LogEntry entry : entries) {
+            cutShort =
+                    (cutShort && entry.index() > next.appliedIndex() + 1) || bodies.memoryBytes() >= MAX_BODIES_BYTES;
+            if (cutShort) {
+                hashes = Arrays.copyOf(hashes, count);
+                break;
+            }
 
             ApplyResult applied = next.apply(entry);
             bodies.applying(entry);

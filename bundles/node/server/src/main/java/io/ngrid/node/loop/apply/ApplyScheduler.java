@@ -9,6 +9,7 @@ import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class ApplyScheduler {
     /** Applying a batch up to this size is faster than waking the apply lane. */
     private static final long MAX_INLINE_BYTES = 8 << 10;
 
-    private static final long MAX_IN_FLIGHT_BYTES = 8L << 20;
+    static final long MAX_IN_FLIGHT_BYTES = 8L << 20;
 
     /**
      * Limited to a quarter of the heap, so that a queue that grows faster than checkpoints are written cannot exhaust
@@ -47,8 +48,13 @@ public final class ApplyScheduler {
     private long submittedIndex;
     private long inFlightBytes;
 
-    /** The sizes of the batches in flight, which complete in submission order. */
-    private final Deque<Long> batchBytes = new ArrayDeque<>();
+    private record Batch(long lastIndex, long bytes) {}
+
+    /** The batches in flight, which complete in submission order. */
+    private final Deque<Batch> inFlight = new ArrayDeque<>();
+
+    /** Whether the applier has not finished a batch. The rest is submitted again when none is in flight. */
+    private boolean cutShort;
 
     /** The last index that the listener was notified of. */
     private long completedIndex;
@@ -98,6 +104,7 @@ public final class ApplyScheduler {
     /** Submits further batches as far as the memory limits allow. */
     public void schedule() {
         while (submittedIndex < commitIndex
+                && !cutShort
                 && inFlightBytes < MAX_IN_FLIGHT_BYTES
                 && bodies.memoryBytes() < MAX_BODIES_IN_MEMORY) {
             List<LogEntry> entries = log.entries(submittedIndex + 1, BATCH_BYTES);
@@ -106,11 +113,11 @@ public final class ApplyScheduler {
             submittedIndex += batch.size();
             long bytes = batch.stream().mapToLong(LogEntry::size).sum();
             inFlightBytes += bytes;
-            batchBytes.add(bytes);
+            inFlight.add(new Batch(submittedIndex, bytes));
 
             if (completedIndex >= lastOnLane
                     && bytes <= MAX_INLINE_BYTES
-                    && batch.stream().allMatch(ApplyScheduler::isCheap)) {
+                    && batch.stream().allMatch(this::isCheap)) {
                 applier.apply(batch);
             } else {
                 lastOnLane = submittedIndex;
@@ -122,22 +129,37 @@ public final class ApplyScheduler {
     /**
      * Whether the entry is quick to apply regardless of the state's size. Heartbeats wait while it is applied inline.
      */
-    private static boolean isCheap(LogEntry entry) {
+    private boolean isCheap(LogEntry entry) {
         return switch (entry.kind()) {
-            case COMMAND -> CommandCodec.isCheap(entry.payload());
+            case COMMAND -> CommandCodec.isCheap(entry.payload()) && !mayPublish(entry);
             case NO_OP -> EpochStart.bridgedBy(entry) == 0 && !EpochStart.isPlanned(entry); // else it extends leases
             case TICK -> true;
             default -> false;
         };
     }
 
+    /** The work of a publication grows with the subscriptions [Q36]. Searching for the name of a topic is cheaper than decoding. */
+    private boolean mayPublish(LogEntry entry) {
+        return !state().subscriptions().byTopic().isEmpty()
+                && new String(entry.payload(), StandardCharsets.ISO_8859_1).contains("topic:");
+    }
+
     private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, ChangedNames names) {
         if (stopped) {
             return;
         }
-        inFlightBytes -= batchBytes.remove();
+        Batch batch = inFlight.remove();
+        inFlightBytes -= batch.bytes;
         completedIndex = state.appliedIndex();
-        listener.applied(state, outcomes, hashes, names);
+        cutShort |= completedIndex < batch.lastIndex;
+        if (cutShort && inFlight.isEmpty()) {
+            cutShort = false;
+            submittedIndex = completedIndex;
+            lastOnLane = completedIndex;
+        }
+        if (hashes.length > 0) {
+            listener.applied(state, outcomes, hashes, names);
+        }
         schedule();
     }
 

@@ -1,7 +1,10 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Slice;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
+import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
@@ -55,6 +58,7 @@ public final class ElementReader {
      * Reads bodies. Event loop only.
      *
      * @param queue the queue's creation index
+     * @param sequences in any order
      * @param maxBytes stops after the element that exceeds this size; at least one body is read
      * @param done receives the bodies, on the event loop
      * @param failed receives the error, on the event loop, after the loop has seen any state that released the bodies
@@ -161,7 +165,9 @@ public final class ElementReader {
         private void finishOnReader() {
             if (attempt(this::readFromDisk)) {
                 loop.execute(() -> {
-                    readAhead.missed(queue, sequences.get(found.size() - 1) + 1, bytes);
+                    int last = found.size() - 1;
+                    readAhead.missed(
+                            queue, sequences.get(last) + 1, bytes, Envelope.priority(Slice.of(found.get(last))));
                     finish();
                 });
             }
@@ -182,7 +188,7 @@ public final class ElementReader {
                 boolean startsRange = at + MIN_RANGE <= sequences.size()
                         && sequences.get(at + MIN_RANGE - 1) == sequence + MIN_RANGE - 1;
                 if (startsRange && !range.containsKey(sequence) && !bodies.inMemory(queue, sequence)) {
-                    range = bodies.readAhead(queue, sequence, RANGE_BYTES);
+                    range = bodies.readAhead(queue, sequence, RANGE_BYTES, BodyFilter.ALL);
                 }
                 byte[] body = range.get(sequence);
                 add(body != null ? body : bodies.read(queue, sequence));

@@ -2,10 +2,13 @@ package io.ngrid.node.loop.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.OfferOptions;
 import io.ngrid.node.collect.SequenceRange;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.loop.lanes.Lane;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -109,6 +112,55 @@ class ElementReaderTest {
                 .isEqualTo(1_024);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30, 500})
+    void aDrainByPriorityWaitsOnlyAtTheStartOfEachPassAndCopiesFewOtherBodies(int batch) {
+        List<Long> order = LongStream.rangeClosed(1, 60_000)
+                .boxed()
+                .sorted(Comparator.comparingLong(sequence -> -(sequence % 10)))
+                .toList();
+        MemoryBodies onDisk = prioritized();
+
+        assertThat(waitsOfDrain(onDisk, order, batch)).isLessThanOrEqualTo(10);
+        // Unfiltered pages would copy each body ten times. This store has no end, so each pass also reads beyond the
+        // last one.
+        assertThat(onDisk.copied).isLessThan(5L * order.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 33})
+    void aDrainBySequenceReadsAheadWhateverThePriorities(int batch) {
+        assertThat(waitsOfDrain(prioritized(), SequenceRange.of(1, 20_000), batch))
+                .isLessThanOrEqualTo(3);
+    }
+
+    private static MemoryBodies prioritized() {
+        MemoryBodies onDisk = new MemoryBodies();
+        onDisk.inMemory = false;
+        onDisk.prioritized = true;
+        onDisk.size = 100;
+        return onDisk;
+    }
+
+    /** Returns how many reads were not served immediately. */
+    private int waitsOfDrain(MemoryBodies onDisk, List<Long> order, int batch) {
+        ElementReader bodies = new ElementReader(onDisk, reader, apply, loop);
+        List<Byte> received = new ArrayList<>();
+        int waits = 0;
+        for (int from = 0; from < order.size(); from += batch) {
+            bodies.read(
+                    1,
+                    order.subList(from, Math.min(order.size(), from + batch)),
+                    Long.MAX_VALUE,
+                    found -> found.forEach(body -> received.add(Envelope.payload(body)[0])),
+                    e -> events.add("missed"));
+            waits += received.size() == from ? 1 : 0;
+            runAll();
+        }
+        assertThat(received).isEqualTo(order.stream().map(Long::byteValue).toList());
+        return waits;
+    }
+
     @Test
     void aReadAwaitsThePageThatIsBeingLoaded() {
         MemoryBodies onDisk = new MemoryBodies();
@@ -133,7 +185,7 @@ class ElementReaderTest {
         onDisk.size = 1_024;
         ReadAhead cache = new ReadAhead(onDisk, reader, loop, 1 << 20);
         for (long queue = 1; queue <= 100; queue++) {
-            cache.missed(queue, 1, 1_024);
+            cache.missed(queue, 1, 1_024, OfferOptions.DEFAULT_PRIORITY);
         }
         runAll();
         assertThat(LongStream.rangeClosed(1, 100)

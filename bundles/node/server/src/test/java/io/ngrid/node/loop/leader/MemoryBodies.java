@@ -1,6 +1,9 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.api.OfferOptions;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.spi.storage.Bodies;
+import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.StorageException;
@@ -16,6 +19,17 @@ public final class MemoryBodies implements Bodies {
     long bytesRead;
     int pagesRead;
 
+    /** The bodies that were copied into pages. */
+    long copied;
+
+    /** Gives each body the last digit of its sequence as its priority. */
+    boolean prioritized;
+
+    /** What {@link #memoryBytes} reports, and what each new body adds to it. */
+    public long memoryBytes;
+
+    public long bytesPerPut;
+
     /** How many more bodies can be put before an OutOfMemoryError. */
     public long room = Long.MAX_VALUE;
 
@@ -24,6 +38,7 @@ public final class MemoryBodies implements Bodies {
         if (room-- <= 0) {
             throw new OutOfMemoryError("injected");
         }
+        memoryBytes += bytesPerPut;
     }
 
     @Override
@@ -37,20 +52,27 @@ public final class MemoryBodies implements Bodies {
         if (corrupt) {
             throw new CorruptionException("segment", 0, "no valid record");
         }
+        bytesRead += size;
+        return body(sequence);
+    }
+
+    private byte[] body(long sequence) {
         byte[] body = new byte[size];
         body[0] = (byte) sequence;
-        bytesRead += size;
-        return body;
+        return prioritized ? Envelope.wrap(body, OfferOptions.NONE.withPriority((int) (sequence % 10))) : body;
     }
 
     @Override
-    public Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes) {
+    public Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes, BodyFilter filter) {
         Map<Long, byte[]> page = new HashMap<>();
         long count = lost || corrupt ? 0 : Math.max(1, maxBytes / (size + 56));
-        for (long sequence = fromSequence; sequence < fromSequence + count; sequence++) {
-            byte[] body = new byte[size];
-            body[0] = (byte) sequence;
-            page.put(sequence, body);
+        for (long sequence = fromSequence; page.size() < count; sequence++) {
+            byte[] body = body(sequence);
+
+            if (filter.selects(body, 0, body.length)) {
+                page.put(sequence, body);
+                copied++;
+            }
         }
         pagesRead++;
         return page;
@@ -68,6 +90,6 @@ public final class MemoryBodies implements Bodies {
 
     @Override
     public long memoryBytes() {
-        return 0;
+        return memoryBytes;
     }
 }
