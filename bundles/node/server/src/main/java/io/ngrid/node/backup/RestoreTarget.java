@@ -9,6 +9,7 @@ import io.ngrid.node.state.CatalogLimit;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.WriteCost;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,8 @@ interface RestoreTarget {
                     && !copy.state().hasRoom(offer.queue(), offer.bodies().size(), offer.bytes())) {
                 return new Result.Flag(false); // drop-oldest would accept it
             }
-            String rejection = limits.rejection(copy.state(), action, MemoryLimits.growth(action));
+            String rejection = limits.rejection(
+                    copy.state(), action, WriteCost.of(copy.state(), action).growth(), subscription -> {});
             return rejection == null ? copy.execute(action) : new Result.Failed(Result.Reason.STORAGE_FULL, rejection);
         };
     }

@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.Names;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.spi.FeatureLevel;
@@ -10,8 +11,11 @@ import org.jspecify.annotations.Nullable;
  * are already in flight can exceed the limit. Applying never checks it.
  */
 public final class CatalogLimit {
-    /** Queues, dead-letter queues and maps together. */
+    /** Queues, dead-letter queues and maps together. A topic or a temporary queue counts as one queue. */
     public static final int MAX = 25_000;
+
+    /** The last ones are not available to temporary queues, so that those never prevent all other creations. */
+    public static final int RESERVED = 1_000;
 
     private CatalogLimit() {}
 
@@ -20,6 +24,9 @@ public final class CatalogLimit {
         if (action instanceof CatalogAction.CreateQueue create) {
             String name = create.settings().name(); // for a deleted name, applying reports the better reason
             return state.tombstones().queues().containsKey(name) ? null : queueRejection(state, name);
+        }
+        if (action instanceof CatalogAction.CreateTemporary) {
+            return rejection(state, "a temporary queue", 1, MAX - RESERVED);
         }
         if (action instanceof CatalogAction.CreateMap create) {
             String name = create.settings().name();
@@ -35,20 +42,24 @@ public final class CatalogLimit {
     }
 
     private static @Nullable String queueRejection(GridState state, String name) {
-        int added = state.level() >= FeatureLevel.DELIVERIES ? 2 : 1; // with its dead-letter queue [Q13]
-        return state.queue(name) != null ? null : rejection(state, "queue " + name, added);
+        if (state.queue(name) != null || Names.isTemporary(name)) { // opening a temporary queue never creates it
+            return null;
+        }
+        boolean hasDeadLetters = state.level() >= FeatureLevel.DELIVERIES && !Names.isTopic(name); // [Q13]
+        return rejection(state, RejectionMessages.subject(name), hasDeadLetters ? 2 : 1, MAX);
     }
 
     private static @Nullable String mapRejection(GridState state, String name) {
-        return state.map(name) != null ? null : rejection(state, "map " + name, 1);
+        return state.map(name) != null ? null : rejection(state, "map " + name, 1, MAX);
     }
 
-    private static @Nullable String rejection(GridState state, String subject, int added) {
+    private static @Nullable String rejection(GridState state, String subject, int added, int limit) {
         int count = state.queues().size() + state.maps().size();
-        return count + added <= MAX
+        return count + added <= limit
                 ? null
                 : subject + " cannot be created: the cluster has " + count
-                        + " queues, dead-letter queues and maps, and the limit is " + MAX
-                        + ". Delete unused ones with ngrid:queue-delete or ngrid:map-delete";
+                        + " queues, dead-letter queues and maps, and the limit is " + limit
+                        + (limit == MAX ? ". Delete" : " for temporary queues. Close or delete")
+                        + " unused ones with ngrid:queue-delete or ngrid:map-delete";
     }
 }

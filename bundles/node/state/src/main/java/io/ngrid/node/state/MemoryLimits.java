@@ -3,10 +3,9 @@ package io.ngrid.node.state;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
-import io.ngrid.node.command.MapAction;
-import io.ngrid.node.command.StateView;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,17 +38,13 @@ public final class MemoryLimits {
         budget = changed;
     }
 
-    /** An upper bound on the memory that an action adds to queues, in whichever state it is executed. */
-    public static long growth(Action action) {
-        return action instanceof MapAction ? 0 : QueueBudget.growth(action.footprint(StateView.BLANK));
-    }
-
     /**
      * Returns the reason for rejecting an action, or null if it uses no more of an exhausted resource.
      *
-     * @param growth the result of {@link #growth}
+     * @param growth see {@link WriteCost#growth}
+     * @param toEmpty receives the temporary subscriptions that must be emptied to make room for it [Q37]
      */
-    public @Nullable String rejection(GridState state, Action action, long growth) {
+    public @Nullable String rejection(GridState state, Action action, long growth, Consumer<QueueState> toEmpty) {
         long mapBytes = state.mapsMemory();
         boolean mapsFull = mapBytes >= maxMapBytes;
         boolean tooManyHeld = state.expiry().held() >= MAX_HELD && state.level() < FeatureLevel.MEMORY_BUDGET;
@@ -57,7 +52,7 @@ public final class MemoryLimits {
         if (!mapsFull && !tooManyHeld && ample) {
             return null;
         }
-        Footprint footprint = action.footprint(state);
+        Footprint footprint = FanOut.footprint(state, action);
         if (mapsFull && footprint.mapBytes() > 0) {
             return "maps are full: they take " + mapBytes + " bytes on every node, maps.memory.max = " + maxMapBytes
                     + ". Remove entries, or raise the limit on every node";
@@ -68,7 +63,7 @@ public final class MemoryLimits {
                     + " below feature level " + FeatureLevel.MEMORY_BUDGET
                     + ". Acknowledge elements, or redrive or purge dead letters";
         }
-        return ample ? null : budget.rejection(state, footprint, action.bytes());
+        return ample ? null : budget.rejection(state, footprint, action, toEmpty);
     }
 
     private static boolean addsHeld(GridState state, Footprint footprint) {

@@ -1,12 +1,15 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.collect.PackedMap;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +50,7 @@ public record QueueBudget(long bytes, String node) {
         return bytes;
     }
 
-    private static long growth(Use use) {
+    static long growth(Use use) {
         long unpacked = use.kind() == Kind.ELEMENT ? Math.min(use.count(), PackedMap.MAX_RECENT) : 0;
         boolean paged = use.kind() == Kind.LEASE || use.kind() == Kind.REDRIVE;
         return unpacked * UNPACKED_SIZE_BYTES
@@ -78,7 +82,7 @@ public record QueueBudget(long bytes, String node) {
 
     /** How many items of any kind one action of a restore may add, so that the upper bound on its growth rejects nothing that fits. */
     public int itemsPerAction() {
-        long largest = itemBytes(Kind.DEAD_LETTER) + itemBytes(Kind.ORDERING_KEY);
+        long largest = itemBytes(Kind.DEAD_LETTER) + itemBytes(Kind.ORDERING_KEY) + itemBytes(Kind.OPTIONS);
         return (int) Math.max(1, Math.min(RestoreAction.MAX_ITEMS, bytes / 100 / largest));
     }
 
@@ -91,25 +95,43 @@ public record QueueBudget(long bytes, String node) {
         return bytes / (OFFER_FACTOR + 1) * OFFER_FACTOR;
     }
 
-    /** Returns the reason for rejecting an action, or null if every queue that it adds to is within its share. */
+    /**
+     * Returns the reason for rejecting an action, or null if every queue that it adds to is within its share.
+     *
+     * @param toEmpty receives the temporary subscriptions that exceed their share, unless the action is rejected [Q37]
+     */
     @Nullable
-    String rejection(GridState state, Footprint footprint, long offeredBytes) {
+    String rejection(GridState state, Footprint footprint, Action action, Consumer<QueueState> toEmpty) {
         long free = bytes - state.queuesMemory().bytes();
-        long growth = growth(footprint);
-        for (Map.Entry<String, Demand> entry : demands(footprint).entrySet()) {
-            QueueState queue = state.queue(entry.getKey());
-            String reason = queue == null || queue.origin() != null // the state machine reports these
-                    ? null
-                    : rejection(state, queue, entry.getValue(), free, growth, offeredBytes);
-            if (reason != null) {
+        long offeredBytes = action.bytes();
+        Map<String, Demand> demands = demands(state, footprint);
+        long growth = demands.values().stream().mapToLong(Demand::shared).sum();
+        List<QueueState> exceeding = new ArrayList<>();
+        long temporary = 0;
+        for (Demand demand : demands.values()) {
+            String reason = rejection(state, action, demand, free, growth, offeredBytes);
+            if (demand.isTemporaryOffer()) {
+                temporary += demand.bytes;
+                if (reason != null) {
+                    exceeding.add(demand.queue);
+                }
+            } else if (reason != null) {
                 return reason;
             }
         }
+        // Emptying them makes no room for the action itself.
+        if (temporary > Math.max(free, bytes / 8)) {
+            return "the copies of this call in temporary subscriptions may take " + temporary
+                    + " bytes of memory, and the budget is " + bytes
+                    + ". Publish fewer elements at a time, or raise the heap or queues.memory.max, first on " + node;
+        }
+        exceeding.forEach(toEmpty);
         return null;
     }
 
     private @Nullable String rejection(
-            GridState state, QueueState queue, Demand demand, long free, long growth, long offeredBytes) {
+            GridState state, Action action, Demand demand, long free, long growth, long offeredBytes) {
+        QueueState queue = demand.queue;
         long letters = deadLettersMemory(state, queue);
         long used = queue.memoryBytes() + letters;
         long minimum = minimumShare(state);
@@ -121,7 +143,7 @@ public record QueueBudget(long bytes, String node) {
         if (demand.kinds.contains(Kind.LEASE)) {
             return used > Math.max(minimum, RECEIVE_FACTOR * free)
                             && received > minimum
-                            && !nextHaveRecords(queue, demand.leases)
+                            && !takesOnlyRecords(queue, action, demand.leases)
                     ? message(
                             state,
                             queue,
@@ -144,7 +166,7 @@ public record QueueBudget(long bytes, String node) {
         boolean replaces = replaces(queue, demand, offeredBytes);
         boolean tracksSizes = queue.settings().deliveries().capacityBytes() != null;
         long added = demand.bytes - (tracksSizes ? 0 : demand.sizeBytes);
-        return !replaces && used + added > Math.max(minimum, OFFER_FACTOR * (free - growth + demand.bytes - added))
+        return !replaces && used + added > Math.max(minimum, OFFER_FACTOR * (free - growth + demand.shared() - added))
                 ? message(
                         state,
                         queue,
@@ -157,7 +179,7 @@ public record QueueBudget(long bytes, String node) {
 
     /**
      * Whether the elements that an action acknowledges or drops take as much memory as those that it offers. Of ready elements, only those
-     * with an ordering key take any.
+     * with an ordering key, a priority or a time to live take any.
      */
     private static boolean replaces(QueueState queue, Demand demand, long offeredBytes) {
         if (demand.kinds.contains(Kind.DEDUP_KEY)) {
@@ -167,21 +189,32 @@ public record QueueBudget(long bytes, String node) {
         if (demand.kinds.equals(EnumSet.of(Kind.ELEMENT))) {
             return drops || demand.acks.size() >= demand.elements;
         }
-        return (drops && hasOrderingKey(queue, queue.readyFrom(0)))
+        return (drops && takesAsMuch(queue.record(queue.readyFrom(0)), demand.kinds))
                 || demand.acks.stream()
-                                .filter(sequence -> hasOrderingKey(queue, sequence))
+                                .filter(sequence -> takesAsMuch(queue.record(sequence), demand.kinds))
                                 .count()
                         >= demand.elements;
     }
 
-    private static boolean hasOrderingKey(QueueState queue, long sequence) {
-        DeliveryRecord record = queue.record(sequence);
-        return record != null && record.orderingKey() != 0;
+    private static boolean takesAsMuch(@Nullable DeliveryRecord old, Set<Kind> offered) {
+        if (old == null || (offered.contains(Kind.OPTIONS) && old.options().equals(ElementOptions.NONE))) {
+            return false;
+        }
+        return old.orderingKey() != 0 || offered.equals(EnumSet.of(Kind.ELEMENT, Kind.OPTIONS));
+    }
+
+    private static boolean takesOnlyRecords(QueueState queue, Action receive, long count) {
+        if (receive instanceof DeliveryAction.ReceiveChosen chosen) {
+            return chosen.sequences().stream()
+                    .allMatch(sequence -> queue.record(sequence) != null || !queue.isReady(sequence));
+        }
+        // Every element with an ordering key has a record.
+        return receive instanceof DeliveryAction.ReceiveFollowing || nextHaveRecords(queue, count);
     }
 
     /** Whether a receive would take only elements that already have a record, such as redriven ones, and so add none. */
     private static boolean nextHaveRecords(QueueState queue, long count) {
-        List<Long> next = queue.readyFrom(0, Math.min(count, DeliveryExecution.MAX_RECEIVE));
+        List<Long> next = queue.inDeliveryOrder(0, (int) Math.min(count, DeliveryExecution.MAX_RECEIVE));
         return !next.isEmpty() && next.stream().allMatch(sequence -> queue.record(sequence) != null);
     }
 
@@ -205,8 +238,8 @@ public record QueueBudget(long bytes, String node) {
     }
 
     private String message(GridState state, QueueState queue, String rejected, String remedy) {
-        return "queue " + queue.settings().name() + " has no memory left for " + rejected
-                + ": with its dead letters it takes "
+        return FanOut.subject(queue) + " has no memory left for " + rejected
+                + (queue.isTopic() || queue.isTemporary() ? ": it takes " : ": with its dead letters it takes ")
                 + usedBy(state, queue) + " bytes on every node, all queues take "
                 + state.queuesMemory().bytes() + ", and the budget is " + bytes + ". " + remedy
                 + ". To raise the budget, raise the heap or queues.memory.max, first on " + node;
@@ -226,12 +259,30 @@ public record QueueBudget(long bytes, String node) {
         long elements;
         final List<Long> acks = new ArrayList<>();
         long leases;
+        final QueueState queue;
+
+        Demand(QueueState queue) {
+            this.queue = queue;
+        }
+
+        boolean isTemporaryOffer() {
+            return elements > 0 && FanOut.isTemporarySubscription(queue);
+        }
+
+        /** What counts against the shares of the action's other queues. */
+        long shared() {
+            return isTemporaryOffer() ? 0 : bytes;
+        }
     }
 
-    private static Map<String, Demand> demands(Footprint footprint) {
+    private static Map<String, Demand> demands(GridState state, Footprint footprint) {
         Map<String, Demand> demands = new LinkedHashMap<>();
         for (Use use : footprint.uses()) {
-            Demand demand = demands.computeIfAbsent(use.queue(), name -> new Demand());
+            QueueState queue = state.queue(use.queue());
+            if (queue == null || queue.origin() != null) {
+                continue; // the state machine reports these
+            }
+            Demand demand = demands.computeIfAbsent(use.queue(), name -> new Demand(queue));
             demand.kinds.add(use.kind());
             demand.bytes += growth(use);
             demand.leases += use.kind() == Kind.LEASE ? use.count() : 0;

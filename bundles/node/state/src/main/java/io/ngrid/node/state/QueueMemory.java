@@ -1,8 +1,6 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.state.queue.QueueState;
-import io.vavr.collection.Set;
-import io.vavr.collection.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,25 +9,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The estimates depend on how this node has packed the state, and can differ between nodes. They must not affect the result of an entry,
  * and all instances are equal.
- *
- * @param large the names of the queues that take more than {@link #SMALL_BYTES}, in alphabetical order
  */
-public record QueueMemory(long bytes, Set<String> large) {
+public record QueueMemory(long bytes) {
     /** More than a backlog of any length takes if it is only offered to and polled. */
     public static final long SMALL_BYTES = 32 * 1024;
 
-    static final QueueMemory NONE = new QueueMemory(0, TreeSet.empty());
+    static final QueueMemory NONE = new QueueMemory(0);
 
     QueueMemory changed(String name, @Nullable QueueState before, @Nullable QueueState after) {
         long from = before == null ? 0 : before.memoryBytes();
         long to = after == null ? 0 : after.memoryBytes();
-        if (from == to) {
-            return this;
-        }
-        boolean isLarge = to > SMALL_BYTES;
-        return new QueueMemory(
-                bytes + to - from,
-                isLarge == (from > SMALL_BYTES) ? large : isLarge ? large.add(name) : large.remove(name));
+        return from == to ? this : new QueueMemory(bytes + to - from);
     }
 
     @Override

@@ -2,8 +2,12 @@ package io.ngrid.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -15,13 +19,18 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class QueueBudgetTest {
     private static final long MIB = 1 << 20;
     private static final long HOUR = 3_600_000_000_000L;
+    private static final String TOPIC = Names.ofTopic("t");
     private static final byte[] BODY = {1};
 
     private enum Item {
@@ -41,6 +51,8 @@ class QueueBudgetTest {
         DEDUPLICATED(i -> new QueueAction.OfferWith("q", BODY, new UUID(i, i), 0)),
         ORDERED_BY_FEW_KEYS(i -> ordered("key-" + i % 10)),
         ORDERED_BY_DISTINCT_KEYS(i -> ordered("key-" + i)),
+        PRIORITIZED(i -> with("q", OfferOptions.NONE.withPriority(i % 10))),
+        EXPIRING(i -> with("q", OfferOptions.NONE.withPriority(i % 10).withTimeToLive(Duration.ofSeconds(60 + i)))),
         DEAD_LETTER(i -> new DeliveryAction.AddDeadLetters("q", List.of(BODY), "lease expired")),
         RESTORED_DEAD_LETTER(i -> new RestoreAction.AddElements(
                 "q",
@@ -58,6 +70,7 @@ class QueueBudgetTest {
 
     private final TestGrid grid = TestGrid.withSession();
     private final MemoryLimits limits = new MemoryLimits(Long.MAX_VALUE, new QueueBudget(MIB, "node-2"));
+    private final List<QueueState> emptied = new ArrayList<>();
     private DryRun run = new DryRun(GridState.EMPTY);
 
     @BeforeEach
@@ -76,12 +89,17 @@ class QueueBudgetTest {
         return new QueueAction.OfferWith("q", Envelope.wrap(BODY, key, Map.of()), null, 0);
     }
 
+    private static Action with(String queue, OfferOptions options) {
+        return new QueueAction.OfferWith(queue, Envelope.wrap(BODY, options), null, 0);
+    }
+
     private static Action offer(String queue, int count) {
         return new QueueAction.Offer(queue, Collections.nCopies(count, BODY));
     }
 
     private @Nullable String rejection(Action action) {
-        return limits.rejection(run.state(), action, MemoryLimits.growth(action));
+        return limits.rejection(
+                run.state(), action, WriteCost.of(run.state(), action).growth(), emptied::add);
     }
 
     private Result admit(Action action) {
@@ -121,7 +139,7 @@ class QueueBudgetTest {
         run.execute(offer("q", 5_000));
         long bound = used() + 4_096; // items are allocated in blocks
         for (int i = 0; i < 5_000; i++) {
-            bound += MemoryLimits.growth(item.action.apply(i));
+            bound += WriteCost.of(run.state(), item.action.apply(i)).growth();
             run.execute(item.action.apply(i));
             assertThat(used()).isLessThanOrEqualTo(bound); // after each, because packing later hides an excess
         }
@@ -282,5 +300,112 @@ class QueueBudgetTest {
         assertThat(rejection(new QueueAction.OfferDelayed("q", Collections.nCopies(100_000, BODY), HOUR)))
                 .startsWith("queue q has no memory left for this offer of 100000 elements");
         admit(offer("q", 1_000_000));
+    }
+
+    private void subscribe(String name, String filter) {
+        run.execute(new CatalogAction.CreateQueue(QueueSettings.of(TOPIC, "bytes")));
+        run.execute(new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")
+                .with(DeliverySettings.UNSET.withTopic("t").withFilter(HeaderFilter.parse(filter)))));
+    }
+
+    private static Action publish(String region) {
+        return with(TOPIC, OfferOptions.NONE.withPriority(9).withHeader("region", region));
+    }
+
+    @Test
+    void costOfAPublicationCoversEachMatchingSubscription() {
+        for (int i = 0; i < 20; i++) {
+            subscribe("t.s" + i, i < 15 ? "region=eu" : "region=us");
+        }
+        WriteCost cost = WriteCost.of(run.state(), publish("eu"));
+        assertThat(cost.copies()).isEqualTo(15);
+        assertThat(cost.bytes()).isEqualTo(15 * publish("eu").bytes());
+
+        for (int i = 1; i <= 100; i++) {
+            run.execute(publish("eu"));
+            assertThat(used()).isLessThanOrEqualTo(15 * 4_096 + i * cost.growth());
+        }
+    }
+
+    @Test
+    void subscriptionAtItsShareRefusesOnlyThePublicationsThatMatchIt() {
+        subscribe("t.eu", "region=eu");
+        subscribe("t.us", "region=us");
+
+        assertThat(fill(i -> publish("eu"))).startsWith("subscription t.eu of topic t has no memory left for offers");
+        assertThat(used()).isBetween(MIB * 89 / 100, MIB * 91 / 100);
+        admit(publish("us"));
+    }
+
+    @Test
+    void keysOfATopicCountTowardsItsOwnShare() {
+        subscribe("t.none", "region=eu");
+        assertThat(fill(i -> new QueueAction.OfferWith(TOPIC, BODY, new UUID(i, i), 0)))
+                .startsWith("topic t has no memory left")
+                .contains("Shorten its dedup.window");
+        admit(offer(TOPIC, 1));
+    }
+
+    @Test
+    void callWhoseTemporaryCopiesAloneExceedTheBudgetIsRefused() {
+        subscribe("t.none", "region=eu");
+        run.execute(new CatalogAction.CreateTemporary(
+                QueueSettings.of("temporary:1", "bytes")
+                        .withCapacity(100_000)
+                        .withFullPolicy(FullPolicy.DROP_OLDEST)
+                        .with(DeliverySettings.UNSET.withTopic("t").withCapacityBytes(MIB)),
+                HOUR));
+
+        assertThat(rejection(new CompositeAction.Atomically(List.of(), Collections.nCopies(10_000, publish("us")))))
+                .startsWith("the copies of this call in temporary subscriptions may take");
+        assertThat(emptied).isEmpty();
+    }
+
+    @Test
+    void fullQueueThatDropsAnElementWithOptionsAcceptsAnother() {
+        run.execute(new CatalogAction.DefineQueue(
+                new QueueSettings("q", "bytes", List.of(), 3_000, FullPolicy.DROP_OLDEST), true));
+        for (int i = 0; i < 3_000; i++) {
+            run.execute(Item.EXPIRING.action.apply(i));
+        }
+        limits.setBudget(new QueueBudget(used() / 2, "node-2"));
+
+        admit(Item.EXPIRING.action.apply(0));
+        assertThat(rejection(ordered("key"))).isNotNull();
+    }
+
+    @Test
+    void receiveIsExemptIfTheElementsThatItWouldTakeHaveRecords() {
+        run.execute(offer("q", 2_000));
+        run.execute(new DeliveryAction.Receive("q", 1_000, HOUR));
+        limits.setBudget(new QueueBudget(used(), "node-2"));
+        long urgent = ((Result.Offered) run.execute(with("q", OfferOptions.NONE.withPriority(9)))).sequence();
+
+        assertThat(rejection(new DeliveryAction.Receive("q", 1, HOUR))).isNull();
+        assertThat(rejection(new DeliveryAction.Receive("q", 2, HOUR))).isNotNull();
+        assertThat(rejection(new DeliveryAction.ReceiveChosen("q", List.of(urgent), HOUR)))
+                .isNull();
+        assertThat(rejection(new DeliveryAction.ReceiveChosen("q", List.of(urgent - 1), HOUR)))
+                .isNotNull();
+    }
+
+    @Test
+    void workForAStepIsLinearInItsParts() {
+        subscribe("t.eu", "region=eu");
+        allocatedFor(10); // loads classes
+        assertThat(allocatedFor(10_000)).isLessThan(20 * allocatedFor(1_000));
+    }
+
+    private long allocatedFor(int parts) {
+        Action step = new CompositeAction.Atomically(
+                List.of(),
+                IntStream.range(0, parts)
+                        .mapToObj(i -> i % 2 == 0 ? publish("eu") : TestGrid.put("m", "key-" + i, "value"))
+                        .toList());
+        limits.setBudget(new QueueBudget(65_536, "node-2"));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        rejection(step);
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 }

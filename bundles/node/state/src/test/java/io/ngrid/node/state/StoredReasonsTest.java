@@ -140,16 +140,15 @@ class StoredReasonsTest {
     }
 
     @Test
-    void largeQueuesAreListedUntilTheyShrink() {
+    void deletingTheQueueFreesTheMemoryOfItsDeadLetters() {
         create(FeatureLevel.COMPACT_STATE);
         while (letters().memoryBytes() <= QueueMemory.SMALL_BYTES) {
-            assertThat(grid.state.queuesMemory().large()).isEmpty();
             reject("reason");
         }
-        assertThat(grid.state.queuesMemory().large()).containsExactly("q.dlq");
+        assertThat(grid.state.queuesMemory().bytes()).isGreaterThan(QueueMemory.SMALL_BYTES);
 
         grid.run(new CatalogAction.DeleteQueue("q", "q.dlq", true));
-        assertThat(grid.state.queuesMemory().large()).isEmpty();
+
         assertThat(grid.state.queuesMemory().bytes()).isZero();
     }
 }

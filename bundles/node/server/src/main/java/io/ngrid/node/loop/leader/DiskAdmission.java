@@ -5,8 +5,13 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.loop.apply.DiskRoom;
+import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.QueueState;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the leader's disk has room for a write [D3] [Q34]. Event loop only. */
@@ -21,6 +26,9 @@ final class DiskAdmission {
 
     /** Bytes proposed since {@link #room} was measured. */
     private long writtenBytes;
+
+    /** The temporary subscriptions that were emptied since then. Their files shrink only with the next checkpoint. */
+    private final Set<Long> emptied = new HashSet<>();
 
     DiskAdmission(DeliveredSizes sizes) {
         this.sizes = sizes;
@@ -40,6 +48,7 @@ final class DiskAdmission {
             room = measured;
             largestBytes = measured.largestBytes();
             writtenBytes = 0;
+            emptied.clear();
         }
     }
 
@@ -51,31 +60,43 @@ final class DiskAdmission {
      * Returns the reason for rejecting an action, or null.
      *
      * @param settled whether the action will not be executed again, so that it adds nothing to its queues
+     * @param toEmpty receives the temporary subscriptions that must be emptied to make room [Q37]
      */
     @Nullable
-    String rejection(GridState state, Action action, boolean settled) {
+    String rejection(GridState state, Action action, WriteCost cost, boolean settled, Consumer<QueueState> toEmpty) {
         if (full == null && (settled || !room.exceedsShare(largestBytes, writtenBytes))) {
             return null;
         }
-        Footprint footprint = action.footprint(state);
+        Footprint footprint = FanOut.footprint(state, action);
         if (!footprint.disk()) {
             return null;
         }
-        if (full != null) {
-            boolean drains = (settled && !footprint.acks().isEmpty())
-                    || footprint.count(Kind.POLLED_DEAD_LETTER) > 0
-                    || freesSpace(state, action, footprint);
-            return drains && writtenBytes < room.stepBytes() ? null : full;
-        }
+        boolean freesSpace = freesSpace(state, cost, footprint);
+        long bytes = action.bytes();
+        String rejection = null;
         for (Footprint.Use use : footprint.uses()) {
-            QueueState queue = use.kind() == Kind.ELEMENT ? state.queue(use.queue()) : null;
-            if (queue != null && room.exceedsShare(room.bytesOf(queue), writtenBytes)) {
-                return freesSpace(state, action, footprint) || displaces(queue, use.count(), action.bytes())
-                        ? null
-                        : message(queue);
+            QueueState queue = use.kind() == Kind.ELEMENT && !freesSpace ? state.queue(use.queue()) : null;
+            if (queue != null && exceedsShare(queue, use.count(), bytes)) {
+                if (!FanOut.isTemporarySubscription(queue)) {
+                    rejection = rejection == null ? message(queue) : rejection;
+                } else if (emptied.add(queue.created())) {
+                    toEmpty.accept(queue);
+                }
             }
         }
-        return null;
+        if (full == null) {
+            return rejection;
+        }
+        boolean drains =
+                (settled && !footprint.acks().isEmpty()) || footprint.count(Kind.POLLED_DEAD_LETTER) > 0 || freesSpace;
+        return drains && writtenBytes < room.stepBytes() ? null : full;
+    }
+
+    /** Many temporary subscriptions can fill the disk although each is within the minimum share, so a full disk lowers it. */
+    private boolean exceedsShare(QueueState queue, long count, long bytes) {
+        return full != null
+                ? room.bytesOf(queue) > room.minimumShare() / 16
+                : room.exceedsShare(room.bytesOf(queue), writtenBytes) && !displaces(queue, count, bytes);
     }
 
     /** Whether the queue drops about as much as it is offered. A capacity in elements alone does not bound its size. */
@@ -85,13 +106,13 @@ final class DiskAdmission {
                         || bytes / count <= 2 * room.bodyBytesOf(queue) / Math.max(1, queue.totalSize()));
     }
 
-    private boolean freesSpace(GridState state, Action action, Footprint footprint) {
+    private boolean freesSpace(GridState state, WriteCost cost, Footprint footprint) {
         long freed = 0;
         for (DeliveryRef ack : footprint.acks()) {
             freed += ITEM_BYTES + size(state, ack);
         }
         long items = footprint.count(Kind.ELEMENT) + footprint.entries().size();
-        return freed > action.bytes() + ITEM_BYTES * items;
+        return freed > cost.bytes() + ITEM_BYTES * items;
     }
 
     /** If an earlier leader delivered the element, or many others followed it, the average of its queue is used. */
@@ -109,7 +130,7 @@ final class DiskAdmission {
     }
 
     private String message(QueueState queue) {
-        return "storage full for queue " + queue.settings().name() + ": with its dead letters it takes "
+        return "storage full for " + FanOut.subject(queue) + ": with its dead letters it takes "
                 + (room.bytesOf(queue) >> 20) + " MiB on the leader's disk, and the last "
                 + (room.headroom(room.bytesOf(queue)) >> 20) + " MiB are kept for other queues."
                 + " Consume or purge its elements and dead letters, or free disk space";

@@ -28,6 +28,10 @@ public final class Proposal {
     /** An upper bound on the memory that it adds to queues [Q33]. */
     long growth;
 
+    /** The temporary subscription whose elements it drops, if any [Q37]. */
+    @Nullable
+    String emptied;
+
     /** Index of its entry; 0 until it is appended. */
     long index;
 

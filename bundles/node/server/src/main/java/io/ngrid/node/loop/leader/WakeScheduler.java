@@ -152,7 +152,7 @@ final class WakeScheduler {
         if (list != null) {
             Size offer = action instanceof QueueAction.Offer queueOffer
                     ? new Size(queueOffer.bodies().size(), queueOffer.bytes())
-                    : null;
+                    : action instanceof QueueAction.OfferWith ? new Size(1, action.bytes()) : null;
             list.proposed(number, offer);
         }
     }

@@ -2,6 +2,8 @@ package io.ngrid.node.loop.leader;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Response.RejectReason;
@@ -9,11 +11,21 @@ import io.ngrid.node.state.CatalogLimit;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.QueueBudget;
+import io.ngrid.node.state.WriteCost;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a leader accepts a write, given its quorum, its disk and its memory limits. Event loop only. */
 final class WriteAdmission {
+    private static final UUID NO_SESSION = new UUID(0, 0);
+
     private final MemoryLimits memory;
     private final DiskAdmission disk;
     private @Nullable Rejection noQuorum;
@@ -21,6 +33,12 @@ final class WriteAdmission {
 
     /** An upper bound on the memory that proposals will add when they are applied [Q33]. */
     private long unappliedGrowth;
+
+    /** The temporary subscriptions whose elements are about to be dropped. */
+    private final Set<String> emptying = new HashSet<>();
+
+    private final Deque<Proposal> unproposedDrops = new ArrayDeque<>();
+    private final Consumer<QueueState> toEmpty = this::empty;
 
     WriteAdmission(MemoryLimits memory, DiskAdmission disk) {
         this.memory = memory;
@@ -30,16 +48,15 @@ final class WriteAdmission {
     /**
      * Returns why a write must be rejected, or null to accept it.
      *
-     * @param growth the result of {@link MemoryLimits#growth}
      * @param settled whether the state has already settled the write. It is then not executed again, and its caller
      *     needs the stored result, so the memory limits do not apply.
      */
     @Nullable
-    Rejection check(GridState state, Action action, long growth, boolean settled) {
+    Rejection check(GridState state, Action action, WriteCost cost, boolean settled) {
         if (noQuorum != null) {
             return noQuorum;
         }
-        String noSpace = disk.rejection(state, action, settled);
+        String noSpace = disk.rejection(state, action, cost, settled, toEmpty);
         if (noSpace != null) {
             return rejection(RejectReason.STORAGE_FULL, noSpace);
         }
@@ -50,18 +67,37 @@ final class WriteAdmission {
         if (stalled != null) {
             return stalled;
         }
-        return settled ? null : rejection(RejectReason.STORAGE_FULL, memory.rejection(state, action, growth));
+        return settled
+                ? null
+                : rejection(RejectReason.STORAGE_FULL, memory.rejection(state, action, cost.growth(), toEmpty));
     }
 
-    /** Accounts for a proposal that carries the given bytes of elements, keys and values. */
-    void proposed(Proposal proposal, long bytes, long growth) {
-        disk.proposed(bytes);
-        proposal.growth = growth;
-        unappliedGrowth += growth;
+    void proposed(Proposal proposal, WriteCost cost) {
+        disk.proposed(cost.bytes());
+        proposal.growth = cost.growth();
+        unappliedGrowth += cost.growth();
+    }
+
+    private void empty(QueueState subscription) {
+        String name = subscription.settings().name();
+        if (subscription.totalSize() > 0 && emptying.add(name)) {
+            Proposal drop = Proposal.internal(NO_SESSION, CommandCodec.encode(new Command.DropElements(name)));
+            drop.emptied = name;
+            unproposedDrops.add(drop);
+        }
+    }
+
+    /** Returns the next proposal that empties a temporary subscription for which {@link #check} has found no room [Q37], or null. */
+    @Nullable
+    Proposal pollDrop() {
+        return unproposedDrops.poll();
     }
 
     void applied(Proposal proposal) {
         unappliedGrowth -= proposal.growth;
+        if (proposal.emptied != null) {
+            emptying.remove(proposal.emptied);
+        }
     }
 
     /** The growth that may be proposed before earlier proposals are applied. */

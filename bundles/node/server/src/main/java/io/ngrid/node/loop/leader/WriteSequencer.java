@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
@@ -7,20 +8,22 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.WriteCost;
 import io.ngrid.spi.Member;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns accepted requests into proposals, in the order of each session [S1]. A poll of an empty queue is served as a
  * read instead, so that idle consumers write nothing to the log [L1]. Event loop only.
  */
 final class WriteSequencer {
-    private static final long REJECTED = -1;
+    /** Bounds the work and memory of one entry, because each publication of a batch may reach many subscriptions [Q36]. */
+    private static final int MAX_BATCH_COPIES = 100_000;
 
     private final Map<UUID, SessionWrites> sessions = new HashMap<>();
     private final LeaderRequests.Out out;
@@ -68,8 +71,8 @@ final class WriteSequencer {
         Command.Batch command = batch.command();
         SessionWrites session = session(command.session(), command.floor());
         boolean inOrder = !session.reading && command.first() > session.readUpTo;
-        long growth = inOrder ? admittedGrowth(command, state) : REJECTED;
-        if (growth == REJECTED || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
+        WriteCost cost = inOrder ? admittedCost(command, state) : null;
+        if (cost == null || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
             batch.writes().forEach(write -> write(from, write, state));
         } else if (gate.admitOrQueue(from, batch)) {
             byte[] payload = session.readEmpty.isEmpty()
@@ -77,24 +80,40 @@ final class WriteSequencer {
                     : CommandCodec.encode(command.with(List.copyOf(session.readEmpty)));
             session.lastProposal = new Proposal(
                     from, command.session(), command.first(), batch.operations(), 0, batch.bytes(), payload);
-            long bytes = command.steps().stream().mapToLong(Command.Step::bytes).sum();
-            admission.proposed(session.lastProposal, bytes, growth);
+            admission.proposed(session.lastProposal, cost);
             proposals.add(session.lastProposal);
         }
     }
 
-    /** The memory that a batch may add, or {@link #REJECTED} if its writes must be checked one at a time. */
-    private long admittedGrowth(Command.Batch command, GridState state) {
-        long total = 0;
+    /** The cost of a batch, or null if its writes must be checked one at a time. */
+    private @Nullable WriteCost admittedCost(Command.Batch command, GridState state) {
+        long growth = 0;
+        long bytes = 0;
+        long copies = 0;
         for (Command.Step step : command.steps()) {
             Action action = step.action(0);
-            long growth = MemoryLimits.growth(action);
-            if (admission.check(state, action, growth, false) != null) {
-                return REJECTED;
+            WriteCost first = WriteCost.of(state, action);
+            if (check(state, action, first, false) != null) {
+                return null;
             }
-            total += growth * step.count();
+            growth += first.growth() * step.count();
+            bytes += step.count() == 1 ? first.bytes() : step.bytes() * Math.max(1, first.copies());
+            copies += first.copies() * step.count();
         }
-        return total > admission.window(state) ? REJECTED : total;
+        boolean fits = growth <= admission.window(state)
+                && copies <= MAX_BATCH_COPIES
+                && bytes <= DistributedTopic.MAX_FAN_OUT_BYTES;
+        return fits ? new WriteCost(growth, bytes, copies) : null;
+    }
+
+    /** Checks a write, and first proposes the drops that it causes. During a leadership transfer, they wait for the next write. */
+    private @Nullable Rejection check(GridState state, Action action, WriteCost cost, boolean settled) {
+        Rejection rejection = admission.check(state, action, cost, settled);
+        Proposal drop;
+        while (!gate.isHolding() && (drop = admission.pollDrop()) != null) {
+            proposals.add(drop);
+        }
+        return rejection;
     }
 
     private SessionWrites session(UUID id, long floor) {
@@ -106,7 +125,8 @@ final class WriteSequencer {
     /** Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1]. */
     private void admit(Member from, Request.Write write, SessionWrites session, GridState state) {
         boolean settled = write.resent() && state.isSettled(write.session(), write.sequence());
-        Rejection rejection = admission.check(state, write.action(), MemoryLimits.growth(write.action()), settled);
+        WriteCost cost = WriteCost.of(state, write.action());
+        Rejection rejection = check(state, write.action(), cost, settled);
         if (rejection != null) {
             limiter.release(write);
             reject(from, write, rejection);
@@ -116,7 +136,7 @@ final class WriteSequencer {
             session.reading = true;
             reads.add(LeaderRead.ofPoll(from, write, session));
         } else {
-            propose(from, write, session);
+            propose(from, write, session, cost);
         }
     }
 
@@ -125,7 +145,7 @@ final class WriteSequencer {
         return queue != null && state.queues().containsKey(queue) && state.readyCount(queue) == 0;
     }
 
-    private void propose(Member from, Request.Write write, SessionWrites session) {
+    private void propose(Member from, Request.Write write, SessionWrites session, WriteCost cost) {
         if (!gate.admitOrQueue(from, write)) {
             return;
         }
@@ -139,7 +159,7 @@ final class WriteSequencer {
         wakes.proposed(write.wake(), write.action());
         session.lastProposal = new Proposal(
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
-        admission.proposed(session.lastProposal, write.action().bytes(), MemoryLimits.growth(write.action()));
+        admission.proposed(session.lastProposal, cost);
         proposals.add(session.lastProposal);
     }
 
@@ -160,7 +180,7 @@ final class WriteSequencer {
             reject(from, poll, noQuorum);
         } else {
             // An element has arrived, or the state machine must check or close the earlier sequences [S1].
-            propose(from, poll, session);
+            propose(from, poll, session, WriteCost.of(state, poll.action()));
         }
         while (!session.reading && !session.held.isEmpty()) {
             SessionWrites.Held next = session.held.remove();

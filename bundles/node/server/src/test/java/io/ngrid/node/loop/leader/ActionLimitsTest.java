@@ -141,7 +141,9 @@ class ActionLimitsTest {
                 .isFalse();
     }
 
-    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a}, and lock {@code held} token 1. */
+    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a}, and lock {@code held} token 1.
+     * Topic {@code t} has the subscription {@code q}, and topic {@code volatile} a temporary one.
+     */
     private static final class Cluster {
         final LeaderScript script = LeaderScript.ready();
         long sequence;
@@ -162,6 +164,9 @@ class ActionLimitsTest {
             run(ActionTable.put('a', 100));
             run(new RestoreAction.AddKeys("q", List.of(new SavedKey(ActionTable.REMEMBERED, 0))));
             run(new LockAction.Acquire("held", SESSION, "owner", MINUTE));
+            run(new CatalogAction.CreateQueue(QueueSettings.of("topic:t", "bytes")));
+            run(new CatalogAction.CreateQueue(QueueSettings.of("topic:volatile", "bytes")));
+            run(new CatalogAction.CreateTemporary(ActionTable.temporary(ActionTable.TEMPORARY, "volatile"), MINUTE));
         }
 
         Cluster run(Action action) {
@@ -216,7 +221,7 @@ class ActionLimitsTest {
                             List.of(),
                             elements,
                             FullPolicy.REJECT,
-                            DeliverySettings.UNSET.withCapacityBytes(bytes)),
+                            DeliverySettings.UNSET.withCapacityBytes(bytes).withTopic("t")),
                     true));
         }
 
@@ -273,12 +278,14 @@ class ActionLimitsTest {
             }
             Result result = lastResult();
             if (result instanceof Result.Failed failed) {
-                assertThat(failed.message()).endsWith("does not fit, because queue q is full");
+                assertThat(failed.message())
+                        .matches(".*does not fit, because queue q is full|subscription q of topic t is full .*");
                 return true;
             }
             return result.equals(new Result.Flag(false))
                     || result.equals(new Result.Count(0))
                     || (result instanceof Result.Offered offered && offered.verdict() == Result.Verdict.FULL)
+                    || result.equals(new Result.OfferedEach(List.of()))
                     || (result instanceof Result.Locked locked && locked.token() == 0)
                     || (result instanceof Result.Redriven page && page.count() == 0)
                     || (result instanceof Result.Step step && step.verdict() != Result.Verdict.DONE);

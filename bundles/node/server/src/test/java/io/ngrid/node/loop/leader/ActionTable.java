@@ -13,7 +13,10 @@ import static io.ngrid.node.loop.leader.ActionTable.Limit.OFFER_SHARE;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.RECEIVE_SHARE;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -98,6 +101,10 @@ final class ActionTable {
     private static final Action KEYED_DELAYED = new QueueAction.OfferWith("q", BODY.get(0), DIGEST, MINUTE);
     private static final Action PUT_EXPIRING = new MapAction.PutWithExpiry(put('b', 1), MINUTE, true);
     private static final Action HOLDING = new LockAction.Check("held", 1);
+
+    private static final Action PUBLISH = new QueueAction.Offer("topic:t", BODY);
+    private static final QueueAction.OfferWith URGENT = offerWith("q", OfferOptions.NONE.withPriority(9));
+    static final String TEMPORARY = "temporary:old";
 
     static final List<Row> ROWS = List.of(
             row("create-queue", 0, new CatalogAction.CreateQueue(NEW_QUEUE)),
@@ -267,7 +274,90 @@ final class ActionTable {
                     DISK_SHARE,
                     OFFER_SHARE,
                     CAPACITY,
-                    CAPACITY_BYTES));
+                    CAPACITY_BYTES),
+            row("create-topic", 10, new CatalogAction.CreateQueue(QueueSettings.of("topic:new", "bytes"))),
+            row(
+                    "create-subscription",
+                    10,
+                    new CatalogAction.CreateQueue(NEW_QUEUE.with(
+                            DeliverySettings.UNSET.withTopic("t").withFilter(HeaderFilter.parse("region=eu|us"))))),
+            row("create-temporary", 10, new CatalogAction.CreateTemporary(temporary("temporary:new", "t"), MINUTE)),
+            row("renew-temporary", 10, new CatalogAction.RenewTemporary(List.of(TEMPORARY), MINUTE)),
+            row("delete-temporary", 1, new CatalogAction.DeleteQueue(TEMPORARY, "", true)),
+            row("publish", 0, PUBLISH, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row(
+                    "publish-delayed",
+                    4,
+                    new QueueAction.OfferDelayed("topic:t", BODY, MINUTE),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES,
+                    HELD),
+            row(
+                    "publish-keyed",
+                    8,
+                    new QueueAction.OfferWith("topic:t", BODY.get(0), DIGEST, 0),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("publish-to-temporary", 0, new QueueAction.Offer("topic:volatile", BODY), DISK),
+            row("atomic-publish", 4, atomically(PUBLISH), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row("atomic-ack-and-publish", 4, atomically(ACK, PUBLISH), DISK_SHARE),
+            row(
+                    "idempotent-atomic-publish",
+                    4,
+                    once(atomically(PUBLISH)),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("offer-with-priority", 10, URGENT, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
+            row(
+                    "offer-with-ttl",
+                    10,
+                    offerWith("q", OfferOptions.NONE.withTimeToLive(Duration.ofHours(1))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("atomic-ack-and-priority", 10, atomically(ACK, URGENT), DISK_SHARE, OFFER_SHARE, CAPACITY_BYTES),
+            row(
+                    "restore-with-priority",
+                    10,
+                    new RestoreAction.AddElements("q", List.of(SavedElement.plain(URGENT.body()))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row(
+                    "offer-each",
+                    10,
+                    new CompositeAction.OfferEach(List.of(URGENT, offerWith("q", OfferOptions.NONE))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row(
+                    "publish-each",
+                    10,
+                    new CompositeAction.OfferEach(List.of(offerWith("topic:t", OfferOptions.NONE))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row(
+                    "receive-chosen",
+                    10,
+                    new DeliveryAction.ReceiveChosen("q", List.of(3L, 304L), MINUTE),
+                    RECEIVE_SHARE,
+                    HELD_RESERVE),
+            row(
+                    "receive-following",
+                    10,
+                    new DeliveryAction.ReceiveFollowing("q", List.of(IN_FLIGHT), 2, MINUTE),
+                    HELD_RESERVE));
 
     private ActionTable() {}
 
@@ -279,6 +369,17 @@ final class ActionTable {
             }
         }
         return new Row(name, level, action, stages);
+    }
+
+    static QueueSettings temporary(String name, String topic) {
+        return QueueSettings.of(name, "bytes")
+                .withCapacity(100_000)
+                .withFullPolicy(FullPolicy.DROP_OLDEST)
+                .with(DeliverySettings.UNSET.withCapacityBytes(1L << 40).withTopic(topic));
+    }
+
+    private static QueueAction.OfferWith offerWith(String queue, OfferOptions options) {
+        return new QueueAction.OfferWith(queue, Envelope.wrap(BODY.get(0), options), null, 0);
     }
 
     private static byte[] key(char name) {

@@ -7,7 +7,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
@@ -613,6 +615,44 @@ class LeaderRequestsTest {
         assertThat(wakes).hasSize(WakeScheduler.MAX_OUTSTANDING).allMatch(Response.Wake.class::isInstance);
         script.send(new Request.Decline("unknown", false, ((Response.Wake) wakes.get(0)).wake()));
         assertThat(script.responses()).hasSize(1);
+    }
+
+    @Test
+    void publicationWakesTheReceiversOfItsSubscriptions() {
+        LeaderScript script = LeaderScript.ready();
+        script.raiseLevel();
+        script.write(1, new CatalogAction.CreateQueue(QueueSettings.of("topic:t", "bytes")));
+        script.write(
+                2, new CatalogAction.CreateTemporary(ActionTable.temporary("temporary:1", "t"), ActionTable.MINUTE));
+        script.commit();
+        script.send(new Request.Interest("temporary:1", false, 1));
+        assertThat(script.responses()).noneMatch(Response.Wake.class::isInstance);
+
+        script.write(3, new QueueAction.Offer("topic:t", ActionTable.BODY));
+        script.commit();
+        assertThat(script.responses()).contains(new Response.Wake("temporary:1", false, 1));
+    }
+
+    @Test
+    void wokenOfferWithOptionsThatDoesNotFitIsNotWokenAgainImmediately() {
+        LeaderScript script = LeaderScript.ready();
+        script.raiseLevel();
+        script.write(
+                1,
+                new CatalogAction.DefineQueue(
+                        ActionTable.QUEUE.with(DeliverySettings.UNSET.withCapacityBytes(10L)), true));
+        script.write(2, LeaderScript.offer("12345"));
+        script.commit();
+        script.responses();
+
+        script.send(new Request.Interest("q", true, 1));
+        long wake = ((Response.Wake) script.responses().get(0)).wake();
+        script.send(new Request.Interest("q", true, 0));
+        script.send(new Request.Write(
+                SESSION, 3, 1, List.of(), false, wake, new QueueAction.OfferWith("q", new byte[6], null, 0)));
+        script.commit();
+        script.send(new Request.Interest("q", true, 1));
+        assertThat(script.responses()).noneMatch(Response.Wake.class::isInstance);
     }
 
     /** [S5] Two free slots wake a caller that needs three. Its wait must not write one entry after another. */

@@ -4,7 +4,9 @@ import static io.ngrid.node.loop.leader.ActionTable.MINUTE;
 import static io.ngrid.node.loop.leader.LeaderScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -17,6 +19,7 @@ import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.QueueBudget;
+import io.ngrid.node.state.queue.QueueState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.Test;
 /** How the limits of [Q33] and [Q34] treat operations in flight, and elements of different sizes. */
 class WriteAdmissionTest {
     private static final long MIB = 1 << 20;
+    private static final String TOPIC = Names.ofTopic("t");
+    private static final String TEMPORARY = "temporary:1";
     private static final long BUDGET = MIB / 4;
 
     /** The creation index of queue {@code q}. */
@@ -178,5 +183,92 @@ class WriteAdmissionTest {
         fillDisk(MIB, 0);
         script.send(new Request.Write(SESSION, sequence, 1, List.of(), true, 0, step(1, 100)));
         assertThat(commitAll()).isEmpty();
+    }
+
+    private void subscribe(String queue) {
+        run(
+                new CatalogAction.CreateQueue(QueueSettings.of(TOPIC, "bytes")),
+                new CatalogAction.CreateQueue(
+                        QueueSettings.of(queue, "bytes").with(DeliverySettings.UNSET.withTopic("t"))));
+    }
+
+    private void subscribeTemporarily() {
+        run(
+                new CatalogAction.CreateQueue(QueueSettings.of(TOPIC, "bytes")),
+                new CatalogAction.CreateTemporary(ActionTable.temporary(TEMPORARY, "t"), MINUTE));
+    }
+
+    private QueueState temporary() {
+        return script.state().queues().get(TEMPORARY).get();
+    }
+
+    private static Action publish(int bytes) {
+        return new QueueAction.Offer(TOPIC, List.of(new byte[bytes]));
+    }
+
+    @Test
+    void temporarySubscriptionIsEmptiedAtItsShareOfMemory() {
+        subscribeTemporarily();
+        script.requests.limits(new QueueBudget(BUDGET, "node-1"), DiskRoom.UNKNOWN);
+        Action delayed = new QueueAction.OfferDelayed(TOPIC, Collections.nCopies(100, new byte[1]), MINUTE);
+
+        for (int i = 0; i < 300; i++) {
+            assertThat(run(delayed, delayed, delayed)).isEmpty();
+            assertThat(script.state().queuesMemory().bytes()).isLessThan(BUDGET);
+        }
+        assertThat(temporary().discarded())
+                .isPositive()
+                .isEqualTo(90_000 - temporary().totalSize());
+    }
+
+    @Test
+    void temporarySubscriptionIsEmptiedOncePerMeasurementAtItsShareOfTheDisk() {
+        subscribeTemporarily();
+        run(publish(1), publish(1));
+        script.requests.limits(
+                QueueBudget.UNLIMITED,
+                new DiskRoom(MIB, 128 * MIB, 0, Map.of(temporary().created(), 20 * MIB)));
+
+        assertThat(run(publish(1))).isEmpty();
+        assertThat(run(publish(1))).isEmpty();
+        assertThat(temporary().discarded()).isEqualTo(2);
+        assertThat(temporary().size()).isEqualTo(2);
+    }
+
+    @Test
+    void fullDiskEmptiesATemporarySubscriptionWithinTheMinimumShare() {
+        subscribeTemporarily();
+        run(publish(1));
+        script.requests.limits(
+                QueueBudget.UNLIMITED,
+                new DiskRoom(-1, 128 * MIB, 0, Map.of(temporary().created(), 2 * MIB)));
+        script.requests.storageFull("full");
+
+        assertThat(run(publish(1))).containsExactly("full");
+        assertThat(temporary().totalSize()).isZero();
+    }
+
+    @Test
+    void eachCopyOfAPublicationCountsTowardsTheDisk() {
+        subscribe("q");
+        subscribe("second");
+        script.requests.limits(
+                QueueBudget.UNLIMITED, new DiskRoom(1_024 * MIB + 2_500, 128 * MIB, 0, Map.of(Q, 100_000 * MIB)));
+
+        assertThat(run(publish(1_000), publish(1_000), publish(1_000)))
+                .singleElement()
+                .asString()
+                .startsWith("storage full for subscription q of topic t");
+    }
+
+    @Test
+    void batchWithTooManyCopiesIsSplit() {
+        IntStream.range(0, 200).forEach(i -> subscribe("s" + i));
+        long before = script.lastIndex();
+
+        script.writeBatch(sequence + 1, Collections.nCopies(500, publish(1)).toArray(Action[]::new));
+        assertThat(script.lastIndex()).isEqualTo(before + 1);
+        script.writeBatch(sequence + 501, Collections.nCopies(501, publish(1)).toArray(Action[]::new));
+        assertThat(script.lastIndex()).isEqualTo(before + 1 + 501);
     }
 }

@@ -1,0 +1,103 @@
+package io.ngrid.node.state;
+
+import io.ngrid.api.Names;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Footprint;
+import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.node.command.Footprint.Use;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.queue.QueueState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** Finds the subscriptions that the publications of an action would reach, so that the leader can check their limits [Q36]. */
+public final class FanOut {
+    private FanOut() {}
+
+    /** The footprint of an action, in which the elements that it publishes count for the matching subscriptions instead of the topic. */
+    public static Footprint footprint(GridState state, Action action) {
+        Footprint own = action.footprint(state);
+        if (!own.uses().exists(FanOut::isCopied)) {
+            return own;
+        }
+        record Item(String queue, Kind kind) {}
+        Map<Item, Long> counts = new LinkedHashMap<>();
+        forEach(state, action, (publication, subscriptions) -> {
+            for (Use use : publication.footprint(state).uses().filter(FanOut::isCopied)) {
+                subscriptions.forEach(
+                        to -> counts.merge(new Item(to.settings().name(), use.kind()), use.count(), Long::sum));
+            }
+        });
+        List<Use> copies = new ArrayList<>();
+        counts.forEach((item, count) -> copies.add(new Use(item.queue, item.kind, count)));
+        return new Footprint(
+                own.disk(),
+                own.entries(),
+                own.uses().filter(use -> !isCopied(use)).prependAll(copies),
+                own.acks());
+    }
+
+    /** The topic itself keeps only the deduplication keys. */
+    static boolean isCopied(Use use) {
+        return use.kind() != Kind.DEDUP_KEY && Names.isTopic(use.queue());
+    }
+
+    /** Such a queue is emptied when it exceeds a share, so that it never causes a publication to be refused [Q37]. */
+    public static boolean isTemporarySubscription(QueueState queue) {
+        return queue.isTemporary() && queue.settings().deliveries().topic() != null;
+    }
+
+    /** Names a queue, subscription or topic in a message. */
+    public static String subject(QueueState queue) {
+        String topic = queue.settings().deliveries().topic();
+        return topic == null
+                ? RejectionMessages.subject(queue.settings().name())
+                : "subscription " + queue.settings().name() + " of topic " + topic;
+    }
+
+    /** Passes each publication in an action to a consumer, with the subscriptions that it matches. */
+    static void forEach(GridState state, Action action, BiConsumer<Action, List<QueueState>> consumer) {
+        Map<String, List<QueueState>> byTopic = new HashMap<>();
+        for (Action part : parts(action)) {
+            String target = target(part);
+            if (Names.isTopic(target)) {
+                consumer.accept(part, matching(byTopic.computeIfAbsent(target, state::subscriptionsOf), part));
+            }
+        }
+    }
+
+    private static List<? extends Action> parts(Action action) {
+        if (action instanceof CompositeAction.Idempotent once) {
+            return parts(once.action());
+        }
+        if (action instanceof CompositeAction.Atomically step) {
+            return step.steps();
+        }
+        return action instanceof CompositeAction.OfferEach each ? each.offers() : List.of(action);
+    }
+
+    private static String target(Action action) {
+        if (action instanceof QueueAction.Offer offer) {
+            return offer.queue();
+        }
+        if (action instanceof QueueAction.OfferDelayed offer) {
+            return offer.queue();
+        }
+        return action instanceof QueueAction.OfferWith offer ? offer.queue() : "";
+    }
+
+    private static List<QueueState> matching(List<QueueState> subscriptions, Action publication) {
+        Map<String, String> headers = publication instanceof QueueAction.OfferWith offer
+                ? Envelope.of(offer.element()).headers()
+                : Map.of();
+        List<QueueState> matching = new ArrayList<>(subscriptions);
+        matching.removeIf(subscription -> !Publications.matches(subscription, headers));
+        return matching;
+    }
+}
