@@ -54,6 +54,13 @@ public record SavedElement(
         return new SavedElement(body, 0, 0, false, RestoreAction.DEFAULT_TTL, null, null);
     }
 
+    /** A dead letter as an element of an ordinary queue. As after a redrive, its own time to live does not start again [Q39]. */
+    public static SavedElement redriven(byte[] body) {
+        return Envelope.of(body).ttlNanos() == 0
+                ? plain(body)
+                : new SavedElement(body, 0, 0, false, RestoreAction.NO_TTL, null, null);
+    }
+
     /** Whether an offer would restore it completely. */
     public boolean isPlain() {
         return !isHeld() && attempts == 0 && ttlNanos == RestoreAction.DEFAULT_TTL;

@@ -1,6 +1,7 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.NGridConfig;
+import io.ngrid.api.Names;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
@@ -238,7 +239,13 @@ public final class Backups {
     private static List<String> describe(Checkpoints.Loaded checkpoint) throws IOException {
         StateSummary contents = StateSummary.read(checkpoint.state());
         List<String> lines = new ArrayList<>();
-        contents.queues().forEach(queue -> lines.add("queue " + queue.name() + " = " + queue.size()));
+        for (StateSummary.Part queue : contents.queues()) {
+            if (Names.isTopic(queue.name())) {
+                lines.add("topic " + Names.unqualified(queue.name()));
+            } else if (!Names.isTemporary(queue.name())) {
+                lines.add("queue " + queue.name() + " = " + queue.size());
+            }
+        }
         contents.maps().forEach(map -> lines.add("map " + map.name() + " = " + map.size()));
         return lines;
     }

@@ -1,6 +1,8 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
@@ -102,7 +104,10 @@ final class ClusterLoader implements ContentSink {
     @Override
     public void queue(Queue next) {
         QueueSettings saved = next.settings();
-        begin("queue " + saved.name(), next.elements());
+        begin(TargetSettings.subject(saved), next.elements());
+        if (Names.isTopic(saved.name()) || saved.deliveries().topic() != null) {
+            requireLevel(FeatureLevel.TOPICS, section + ": topics and subscriptions");
+        }
         if (next.elements() != 0
                 || next.deadLetters() <= 0) { // dead letters alone only need their own queue to be empty
             requireEmpty(saved.name());
@@ -119,6 +124,10 @@ final class ClusterLoader implements ContentSink {
                     name, codec, saved.classes(), current.capacity(), current.fullPolicy(), current.deliveries());
         }
         define(settings.define(saved, next.level(), existing));
+        if (Names.isTopic(name)) {
+            loaded.remove(section); // it has no elements to count
+            count("topics", 1);
+        }
         if (next.paused() && !onlyDeadLetters) { // before its elements arrive, so that no consumer takes one
             execute(new ElementAction.Pause(name, true));
             notes.add(section + " is paused, as it was saved: resume it with ngrid:queue-resume " + name);
@@ -140,7 +149,11 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void element(SavedElement element) {
-        if (Envelope.of(element.body()).payloadOffset() > 0) {
+        Envelope envelope = Envelope.of(element.body());
+        if (envelope.priority() != OfferOptions.DEFAULT_PRIORITY || envelope.ttlNanos() != 0) {
+            requireLevel(FeatureLevel.PRIORITIES, section + ": priorities and times to live of elements");
+        }
+        if (envelope.payloadOffset() > 0) {
             requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": ordering keys and headers");
         }
         reserve(element.body().length);
@@ -149,14 +162,20 @@ final class ClusterLoader implements ContentSink {
             return;
         }
         if (element.deadLetter() == null && !element.isPlain()) {
-            checkTtl(element);
+            checkTtl(element, envelope.ttlNanos());
         }
         elements.add(element);
     }
 
-    private void checkTtl(SavedElement element) {
+    private void checkTtl(SavedElement element, long ownTtl) {
+        // With a remaining time, such an element would have expired at the source too.
+        if (ownTtl > 0 && element.ttlNanos() == RestoreAction.DEFAULT_TTL && element.delayNanos() >= ownTtl) {
+            throw new IllegalArgumentException(
+                    "an element with a timeToLive of " + Duration.ofNanos(ownTtl) + " and a delay of "
+                            + Duration.ofNanos(element.delayNanos()) + " would expire before it is delivered");
+        }
         Duration ttl = currentQueue().settings().deliveries().elementTtl();
-        if (ttl == null && savedTtl == null && element.ttlNanos() > 0) {
+        if (ttl == null && savedTtl == null && ownTtl == 0 && element.ttlNanos() > 0) {
             throw new IllegalArgumentException("an element has a ttl, but " + section + " has no elementTtl");
         }
         if (ttl != null

@@ -1,6 +1,8 @@
 package io.ngrid.node.backup;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.SavedElement;
@@ -15,6 +17,7 @@ import io.ngrid.node.state.queue.QueueState.RangeConsumer;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Identity;
@@ -26,9 +29,11 @@ import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -149,8 +154,8 @@ public final class SavedGrid implements AutoCloseable {
                 + " on, and only the other nodes know whether" + " those were acknowledged";
         List<String> notes = new ArrayList<>();
         for (QueueState queue : state.queues().values()) {
-            if (queue.origin() != null) {
-                continue; // counted with its source queue
+            if (queue.origin() != null || queue.isTemporary()) {
+                continue; // counted with its source queue, or not restored
             }
             long checkpointTail = before(queue).tail();
             long offered = count(state, queue.created(), checkpointTail, Long.MAX_VALUE);
@@ -257,10 +262,16 @@ public final class SavedGrid implements AutoCloseable {
         check(selection);
         List<QueueState> queues = state.queues()
                 .values()
-                .filter(queue -> selection.hasQueue(queue.settings().name()))
+                .filter(queue -> !queue.isTemporary() && !queue.isTopic())
+                .filter(queue -> selection.hasQueue(queue.settings().name()) || isTopicSelected(selection, queue))
                 .filter(queue -> selection.queue() != null
                         || queue.origin() == null
                         || (origin(queue) == null && queue.totalSize() > 0))
+                .toJavaList();
+        List<QueueState> topics = state.queues()
+                .values()
+                .filter(queue ->
+                        queue.isTopic() && selection.hasQueue(queue.settings().name()))
                 .toJavaList();
         List<MapState> maps = state.maps()
                 .values()
@@ -268,17 +279,31 @@ public final class SavedGrid implements AutoCloseable {
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
         List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();
-        to.begin(queues.size(), maps.size(), producers.size());
+        to.begin(queues.size(), topics.size(), maps.size(), producers.size());
         // The token comes first, so that neither a truncated export nor an incomplete load has data without it.
         if (state.locks().lastToken() > 0 && selection.equals(Selection.ALL)) {
             to.lastToken(state.locks().lastToken());
         }
+        Set<String> damaged = new HashSet<>();
         for (QueueState queue : queues) {
             try {
-                streamTo(queue, selection.nameFor(queue.settings().name()), to, onCorruption);
+                streamTo(queue, settingsFor(queue, selection), to, onCorruption);
             } catch (CorruptionException e) {
                 onCorruption.accept(e);
                 producers = List.of();
+                damaged.add(queue.settings().name());
+            }
+        }
+        // As in a queue, the keys follow the elements, so that they never suppress a publication that is missing.
+        for (QueueState topic : topics) {
+            String name = topic.settings().name();
+            boolean intact = !state.subscriptions().names(name).exists(damaged::contains);
+            QueueSettings settings = Settings.QUEUE.renamed(
+                    topic.settings(), selection.as() == null ? name : Names.ofTopic(selection.as()));
+            to.queue(new ContentSink.Queue(
+                    settings, state.level(), 0, 0, null, false, intact ? topic.dedupKeyCount() : 0));
+            if (intact) {
+                SavedItems.forEachKey(state, topic, to::key);
             }
         }
         for (MapState map : maps) {
@@ -292,12 +317,34 @@ public final class SavedGrid implements AutoCloseable {
         to.end();
     }
 
-    private void streamTo(QueueState queue, String name, ContentSink to, Consumer<CorruptionException> onCorruption) {
+    private static boolean isTopicSelected(Selection selection, QueueState subscription) {
+        String topic = subscription.settings().deliveries().topic();
+        return topic != null && Names.ofTopic(topic).equals(selection.queue());
+    }
+
+    /** The subscriptions of a renamed topic are renamed with it. A subscription that is renamed alone becomes an ordinary queue. */
+    private static QueueSettings settingsFor(QueueState queue, Selection selection) {
         QueueSettings saved = queue.settings();
-        boolean renamed = !name.equals(saved.name());
+        String topic = saved.deliveries().topic();
+        String as = selection.as();
+        boolean withTopic = isTopicSelected(selection, queue);
+        if (as == null || as.equals(withTopic ? topic : saved.name())) {
+            return saved;
+        }
         // A copy cannot share the dead-letter queue of its original.
-        QueueSettings settings =
-                renamed ? Settings.QUEUE.renamed(saved.with(saved.deliveries().withDeadLetters(null)), name) : saved;
+        DeliverySettings deliveries = saved.deliveries().withDeadLetters(null);
+        if (!withTopic) {
+            return Settings.QUEUE.renamed(saved.with(deliveries.withTopic(null).withFilter(null)), as);
+        }
+        String prefix = topic + ".";
+        String subscription = saved.name().substring(saved.name().startsWith(prefix) ? prefix.length() : 0);
+        return Settings.QUEUE.renamed(saved.with(deliveries.withTopic(as)), Topics.queueName(as, subscription));
+    }
+
+    private void streamTo(
+            QueueState queue, QueueSettings settings, ContentSink to, Consumer<CorruptionException> onCorruption) {
+        String name = settings.name();
+        boolean renamed = !name.equals(queue.settings().name());
         QueueState letters = state.deadLettersOf(queue);
         SavedReasons reasons = new SavedReasons(bodies, letters, before(letters).nextReason(), onCorruption);
         SavedState.BodySink withState = (sequence, body) ->
@@ -320,7 +367,7 @@ public final class SavedGrid implements AutoCloseable {
             bodies(queue, withState);
         } else {
             to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null, false, 0));
-            bodies(queue, (sequence, body) -> to.element(SavedElement.plain(body)));
+            bodies(queue, (sequence, body) -> to.element(SavedElement.redriven(body)));
         }
     }
 
@@ -332,9 +379,16 @@ public final class SavedGrid implements AutoCloseable {
     private void check(Selection selection) {
         String queue = selection.queue();
         String map = selection.map();
-        if (queue != null && !state.queues().containsKey(queue)) {
-            throw new IllegalArgumentException("there is no queue " + queue + " in the saved data; available: "
-                    + String.join(", ", state.queues().keySet()));
+        if (queue != null && (!state.queues().containsKey(queue) || Names.isTemporary(queue))) {
+            boolean isTopic = Names.isTopic(queue);
+            throw new IllegalArgumentException(
+                    "there is no " + (isTopic ? "topic " + Names.unqualified(queue) : "queue " + queue)
+                            + " in the saved data; available: "
+                            + state.queues()
+                                    .keySet()
+                                    .filter(name -> Names.isTopic(name) == isTopic && !Names.isTemporary(name))
+                                    .map(Names::unqualified)
+                                    .mkString(", "));
         }
         if (map != null && !state.maps().containsKey(map)) {
             throw new IllegalArgumentException("there is no map " + map + " in the saved data; available: "

@@ -3,6 +3,7 @@ package io.ngrid.node.backup;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
@@ -36,9 +37,14 @@ final class TargetSettings {
         this.notes = notes;
     }
 
+    /** Such as "queue orders" or "topic orders". */
+    static String subject(QueueSettings saved) {
+        return (Names.isTopic(saved.name()) ? "topic " : "queue ") + Names.unqualified(saved.name());
+    }
+
     /** The action that creates or completes the target queue. */
     Action define(QueueSettings saved, int level, @Nullable QueueState target) {
-        String subject = "queue " + saved.name();
+        String subject = subject(saved);
         checkLevel(subject, saved.codec(), level);
         if (target == null) {
             return clusterLevel == FeatureLevel.FIRST
@@ -49,9 +55,11 @@ final class TargetSettings {
         requireCompatible(subject, "codec", current.codec(), saved.codec());
         requireCompatible(subject, current.classes(), saved.classes());
         DeliverySettings wanted = saved.deliveries();
-        QueueSettings result = target.totalSize() > 0
-                ? current
-                : Settings.QUEUE.orElse(current, saved.with(wanted.withDeadLetters(null)));
+        DeliverySettings adopted = wanted.withDeadLetters(null);
+        if (current.deliveries().topic() != null) { // a filter would withhold publications that it gets today
+            adopted = adopted.withFilter(null);
+        }
+        QueueSettings result = target.totalSize() > 0 ? current : Settings.QUEUE.orElse(current, saved.with(adopted));
         compare(subject, QUEUE_ORDER, result, saved);
         if (wanted.deadLetters() != null) {
             compare(subject, "dead-letter queue", target.deadLetters(), wanted.deadLetters());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
@@ -12,6 +14,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.backup.json.JsonLinesReader;
@@ -59,6 +62,10 @@ class ClusterLoaderTest {
     private static final String DEAD = "{'queue':'q.dlq','element':'d','deadLetterOf':'q','reason':'why'}\n";
     private static final String KEY =
             "{'queue':'q','dedupDigest':'00000000-0000-0001-0000-000000000002','age':'PT1S'}\n";
+    private static final String TOPIC =
+            "{'topic':'t','codec':'string','dedupWindow':'PT1H'}\n" + KEY.replace("'queue':'q'", "'topic':'t'");
+    private static final String SUBSCRIPTION =
+            "{'queue':'t.s','codec':'string','topic':'t','filter':'region=eu'}\n{'queue':'t.s','element':'a'}\n";
     private static final String MAP = "{'map':'m','keyCodec':'string','valueCodec':'string'}\n";
     private static final String ENTRY = "{'map':'m','key':'k','value':'v'}\n";
     private static final String PRODUCER = "{'producer':'p','sequence':7,'offeredTo':'q','added':true}\n";
@@ -155,6 +162,96 @@ class ClusterLoaderTest {
                 QUEUE + "{'queue':'q','dedupDigest':'1-2-3-4-5'}\n", "line 2: dedupDigest = 1-2-3-4-5 is not allowed");
         assertRejected(QUEUE.replace("}", ",'dedupKeys':2}") + KEY, "1 of 2 deduplication keys: the file is cut short");
         assertRejected("{'lastToken':" + Long.MAX_VALUE + "}\n", "is not allowed: at most 4611686018427387904");
+    }
+
+    @Test
+    void topicsAndOptionsAreExportedButNoTemporaryQueue() throws IOException {
+        assertThat(load(TOPIC + SUBSCRIPTION, false)).isEqualTo("loaded: topics = 1, queue t.s = 1");
+        DistributedTopic<String> topic = node.topic("t", Codecs.string());
+        try (TemporaryQueue<String> temporary = topic.subscribeTemporarily(HeaderFilter.ALL, 1_000)) {
+            topic.publish(
+                    "b",
+                    OfferOptions.NONE.withHeader("region", "eu").withPriority(0).withTimeToLive(Duration.ofHours(2)));
+            assertThat(temporary.queue()).hasSize(1);
+
+            assertThat(exported().lines().map(line -> line.replaceAll("'(ttl|age)':'PT[^']+'", "$1")))
+                    .containsExactly(
+                            "{'export':2,'queues':1,'topics':1,'maps':0,'producers':0}",
+                            "{'queue':'t.s','codec':'string','fullPolicy':'reject','topic':'t','filter':'region=eu','level':10,'elements':2}",
+                            "{'queue':'t.s','element':'a'}",
+                            "{'queue':'t.s','element':'b','headers':{'region':'eu'},'priority':0,'timeToLive':'PT2H',ttl}",
+                            "{'topic':'t','codec':'string','dedupWindow':'PT1H','level':10,'dedupKeys':1}",
+                            "{'topic':'t','dedupDigest':'00000000-0000-0001-0000-000000000002',age}");
+            assertThat(((NodeView) node).backup(directory.resolve("backup"), line -> {}))
+                    .contains("queue t.s = 2, queue t.s.dlq = 0, topic t;");
+        }
+    }
+
+    @Test
+    void topicIsSelectedAndRenamedWithItsSubscriptions() throws IOException {
+        Path backup = backupOf(TOPIC + SUBSCRIPTION + QUEUE + ELEMENT);
+
+        assertThat(restore(backup, "topic:t", null)).isEqualTo("loaded: queue t.s = 1, topics = 1");
+        assertThat(restore(backup, "topic:t", "u")).isEqualTo("loaded: queue u.s = 1, topics = 1");
+        assertThat(node.topic("u", Codecs.string()).subscriptions())
+                .singleElement()
+                .satisfies(copy -> assertThat(copy.deliveries().filter()).isEqualTo(HeaderFilter.parse("region=eu")));
+        assertThat(exported()).contains("{'topic':'u','dedupDigest'");
+        assertThatThrownBy(() -> restore(backup, "topic:x", null))
+                .hasMessage("there is no topic x in the saved data; available: t");
+        assertThatThrownBy(() -> restore(backup, "x", null)).hasMessageEndingWith("available: q, q.dlq, t.s, t.s.dlq");
+    }
+
+    @Test
+    void restoreOfASubscriptionPublishesNothingAndItsCopyDoesNotSubscribe() throws IOException {
+        Path backup = backupOf(TOPIC + SUBSCRIPTION);
+        DistributedTopic<String> topic = node.topic("t", Codecs.string());
+        DistributedQueue<String> other = topic.subscribe("other", HeaderFilter.ALL);
+
+        restore(backup, "t.s", null);
+        restore(backup, "t.s", "copy");
+        topic.publish("b", OfferOptions.NONE.withHeader("region", "eu"));
+
+        assertThat(other).containsExactly("b");
+        assertThat(queue("t.s")).containsExactly("a", "b");
+        assertThat(queue("copy")).containsExactly("a");
+    }
+
+    @Test
+    void existingSubscriptionAdoptsNoFilter() throws IOException {
+        load("{'queue':'t.s','codec':'string','topic':'t'}\n", false);
+        assertThat(load(SUBSCRIPTION, false)).contains("queue t.s keeps its filter = all (source: region=eu)");
+    }
+
+    @Test
+    void deadLetterThatIsRestoredAsAnElementDoesNotExpire() throws IOException {
+        restore(backupOf(QUEUE + DEAD.replace("}", ",'timeToLive':'PT1S'}")), "q.dlq", "copy");
+        assertThat(exported()).contains("{'queue':'copy','element':'d','timeToLive':'PT1S','ttl':'none'}");
+    }
+
+    @Test
+    void topicsAndOptionsAreRejectedBelowTheirFeatureLevel() {
+        Map.of(
+                        TOPIC,
+                        "topic t: topics and subscriptions need feature level 10",
+                        SUBSCRIPTION,
+                        "queue t.s: topics and subscriptions need feature level 10",
+                        QUEUE + ELEMENT.replace("}", ",'priority':9}"),
+                        "queue q: priorities and times to live of elements need feature level 10")
+                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(FeatureLevel.TOPICS - 1, lines))
+                        .hasMessageContaining(message));
+    }
+
+    @Test
+    void invalidTopicsAndOptionsAreRejected() {
+        assertRejected(TOPIC + "{'topic':'t','element':'a'}\n", "Elements belong to the queues of its subscriptions");
+        assertRejected("{'topic':'t','codec':'string','capacity':1}\n", "unknown member capacity");
+        assertRejected("{'queue':'temporary:1','codec':'string'}\n", "line 1");
+        assertRejected("{'queue':'topic:t','codec':'string'}\n", "line 1");
+        assertRejected(SUBSCRIPTION + TOPIC.replace("string", "bytes"), "must have the same codec");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'priority':10}"), "at most 9");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'timeToLive':'PT0S'}"), "line 2");
+        assertRejected(QUEUE + ELEMENT.replace("}", ",'timeToLive':'PT1S','delay':'PT2S'}"), "would expire before");
     }
 
     @Test

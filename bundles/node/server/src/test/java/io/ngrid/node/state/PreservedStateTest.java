@@ -114,7 +114,7 @@ class PreservedStateTest {
                 .toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
                 .isEqualTo(
-                        "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, map m = 3, producers = 3; "
+                        "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, queue sub = 4, topics = 1, map m = 3, producers = 3; "
                                 + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
         for (NodeView node : cluster) {
             verify(node, Row::online);
@@ -137,11 +137,26 @@ class PreservedStateTest {
         Member self = new Member(new NodeId("source"), new StorageId(UUID.randomUUID()));
         ClusterId cluster = new ClusterId(UUID.randomUUID());
         LogPosition position = new LogPosition(2, grid.state.appliedIndex() + 1);
-        GridState withoutHolders =
+        GridState restored =
                 grid.state.inNewCluster(position, new Configuration(cluster, List.of(self), 0, FeatureLevel.LATEST));
-        GridState state = TestGrid.with(withoutHolders, withoutHolders.expiry(), grid.state.locks());
-        Consumer<SavedState.BodySink> keyedBodies = sink -> IntStream.range(0, PreservedState.KEYED_BODIES.size())
-                .forEach(i -> sink.body(i + 1, PreservedState.KEYED_BODIES.get(i)));
+        // With the holders of locks and the temporary queue, which a restore drops.
+        GridState state = new GridState(
+                restored.appliedIndex(),
+                restored.appliedEpoch(),
+                restored.time(),
+                restored.configuration(),
+                restored.formation(),
+                grid.state.queues(),
+                restored.maps(),
+                restored.sessions(),
+                restored.ended(),
+                restored.tombstones(),
+                true,
+                grid.state.expiry(),
+                restored.producers(),
+                grid.state.locks(),
+                restored.hash());
+
         Consumer<SavedState.BodySink> bodies = sink -> PreservedState.ELEMENTS.forEach(
                 element -> sink.body(PreservedState.sequence(state, element), TestGrid.bytes(element)));
         storage.create(
@@ -155,13 +170,24 @@ class PreservedStateTest {
                                 PreservedState.queue(state).created(),
                                 bodies,
                                 PreservedState.keyed(state).created(),
-                                keyedBodies,
+                                fromFirst(PreservedState.KEYED_BODIES),
+                                PreservedState.subscription(state).created(),
+                                fromFirst(PreservedState.PUBLISHED_BODIES),
+                                state.queues()
+                                        .get(PreservedState.TEMPORARY)
+                                        .get()
+                                        .created(),
+                                fromFirst(List.of(TestGrid.bytes("temporary"))),
                                 PreservedState.queue(state).reasonsKey(),
                                 reasons(grid, PreservedState.queue(state)),
                                 PreservedState.keyed(state).reasonsKey(),
                                 reasons(grid, PreservedState.keyed(state)))),
                 new Random(1));
         return start("source", 0);
+    }
+
+    private static Consumer<SavedState.BodySink> fromFirst(List<byte[]> bodies) {
+        return sink -> IntStream.range(0, bodies.size()).forEach(i -> sink.body(i + 1, bodies.get(i)));
     }
 
     private static Consumer<SavedState.BodySink> reasons(TestGrid grid, QueueState queue) {
@@ -222,6 +248,14 @@ class PreservedStateTest {
             assertThat(wrapped)
                     .as("payloads with their ordering keys and headers")
                     .containsExactlyElementsOf(PreservedState.KEYED_BODIES);
+
+            List<byte[]> published = new ArrayList<>();
+            QueueState subscription = PreservedState.subscription(state);
+            files.bodies(
+                    subscription.created(),
+                    new TreeMap<>(Map.of(1L, subscription.tail() - 1)),
+                    (sequence, body) -> published.add(body));
+            assertThat(published).containsExactlyElementsOf(PreservedState.PUBLISHED_BODIES);
         }
     }
 }

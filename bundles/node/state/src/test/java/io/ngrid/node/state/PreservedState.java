@@ -2,7 +2,10 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
@@ -23,6 +26,7 @@ import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.queue.QueueState;
@@ -63,6 +67,7 @@ final class PreservedState {
                             QueueSettings.class,
                             DeliverySettings.class,
                             DeliveryRecord.class,
+                            ElementOptions.class,
                             Status.class,
                             DeadLetter.class,
                             MapState.class,
@@ -110,6 +115,20 @@ final class PreservedState {
             Envelope.wrap(TestGrid.bytes("behind a delay"), "b", Map.of()),
             Envelope.wrap(TestGrid.bytes("unordered"), null, Map.of("trace", "")));
 
+    /** The bodies of subscription {@code sub}: two of one key in flight, one with a time to live, and one with a high priority. */
+    static final List<byte[]> PUBLISHED_BODIES = Stream.of(
+                    OfferOptions.NONE.withOrderingKey("c"),
+                    OfferOptions.NONE.withOrderingKey("c"),
+                    OfferOptions.NONE.withPriority(5).withTimeToLive(Duration.ofHours(30)),
+                    OfferOptions.NONE.withPriority(9))
+            .map(options -> Envelope.wrap(TestGrid.bytes("event"), options.withHeader("region", "eu")))
+            .toList();
+
+    static final String TEMPORARY = "temporary:1";
+    private static final String TOPIC = Names.ofTopic("t");
+    private static final QueueSettings TOPIC_SETTINGS =
+            QueueSettings.of(TOPIC, "string").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofHours(20)));
+    private static final HeaderFilter FILTER = HeaderFilter.parse("region=eu|us");
     private static final UUID OLD_KEY = new UUID(1, -1);
     private static final UUID YOUNG_KEY = new UUID(-2, 2);
     private static final UUID HOLDER = new UUID(3, 3);
@@ -125,13 +144,53 @@ final class PreservedState {
             "m", "kryo", List.of("com.acme.Key"), "own", List.of("com.acme.Value"), Duration.ofHours(50));
 
     static final List<Row> ROWS = List.of(
-            same("GridState.queues", s -> s.queues().keySet().mkString(" "), "failed keyed keyed.dlq q"),
+            new Row(
+                    "GridState.queues",
+                    s -> s.queues().keySet().mkString(" "),
+                    "failed keyed keyed.dlq q sub sub.dlq temporary:1 topic:t",
+                    "failed keyed keyed.dlq q sub sub.dlq topic:t",
+                    "failed keyed keyed.dlq q sub sub.dlq topic:t"),
+            new Row(
+                    "GridState.subscriptions",
+                    s -> s.subscriptions().names(TOPIC).mkString(" "),
+                    "sub temporary:1",
+                    "sub",
+                    "sub"),
+            new Row(
+                    "DeliveryState.ownerDeadline",
+                    s -> s.queues()
+                            .get(TEMPORARY)
+                            .map(queue -> (Object) left(s, queue.ownerDeadline()))
+                            .getOrElse("dropped"),
+                    1,
+                    "dropped",
+                    "dropped"),
+            same(
+                    "DeliverySettings.topic",
+                    s -> subscription(s).settings().deliveries().topic(),
+                    "t"),
+            same(
+                    "DeliverySettings.filter",
+                    s -> subscription(s).settings().deliveries().filter(),
+                    FILTER),
+            same("QueueState.settings", s -> s.queue(TOPIC).settings(), TOPIC_SETTINGS),
+            same("DeliveryState.dedup", s -> left(s, s.queue(TOPIC).dedupDeadline()), 16),
+            same("DeliveryRecord.options", s -> subscription(s).inDeliveryOrder(0, 2), "[4, 3]"),
+            same(
+                    "ElementOptions.priority",
+                    s -> subscription(s).record(4).options().priority(),
+                    9),
+            same(
+                    "ElementOptions.expires",
+                    s -> left(s, subscription(s).record(3).options().expires()),
+                    26),
+            new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 0, 0, 0), new Held(0, 0, 0, 1)),
             same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
-            new Row("GridState.expiry", s -> s.expiry().held(), 6, 5),
-            same("GridState.expiry", s -> s.expiry().ordered(), 5),
-            same("GridState.expiry", s -> s.expiry().dedupKeys(), 2),
+            new Row("GridState.expiry", s -> s.expiry().held(), 8, 5),
+            same("GridState.expiry", s -> s.expiry().ordered(), 7),
+            same("GridState.expiry", s -> s.expiry().dedupKeys(), 3),
             new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),
             new Row("GridState.tombstones", s -> s.tombstones().firstSequence("deleted"), 3, 1),
             same("QueueState.settings", s -> queue(s).settings(), QUEUE),
@@ -292,6 +351,7 @@ final class PreservedState {
         grid.run(new DeliveryAction.Nack(new DeliveryRef("q", created, 4, 1), 15 * HOUR, true, "later"));
         grid.advance(6 * HOUR);
         grid.run(new QueueAction.OfferWith("keyed", KEYED_BODIES.get(6), YOUNG_KEY, 0));
+        publish(grid);
         Action tooLarge = TestGrid.offer("q", "x".repeat(6_000));
         grid.run(new CompositeAction.Idempotent("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
         grid.run(new CompositeAction.Idempotent("full", 1, tooLarge));
@@ -303,12 +363,40 @@ final class PreservedState {
         grid.run(new CatalogAction.DefineQueue(QUEUE, true));
         grid.run(new ElementAction.Pause("q", true));
 
+        leaseFromTopic(grid);
         grid.run(new LockAction.RaiseTokens(40));
         grid.run(new LockAction.Acquire("report", HOLDER, "billing", HOUR));
         grid.run(new LockAction.Acquire("released", HOLDER, "billing", HOUR));
         grid.run(new LockAction.Release("released", 42));
         grid.run(new LockAction.Break("report", 41));
         return grid;
+    }
+
+    private static void publish(TestGrid grid) {
+        grid.run(new CatalogAction.CreateQueue(TOPIC_SETTINGS));
+        grid.run(new CatalogAction.CreateQueue(QueueSettings.of("sub", "string")
+                .with(DeliverySettings.UNSET.withTopic("t").withFilter(FILTER))));
+        for (int i = 0; i < PUBLISHED_BODIES.size(); i++) {
+            grid.run(new QueueAction.OfferWith(TOPIC, PUBLISHED_BODIES.get(i), i == 0 ? OLD_KEY : null, 0));
+        }
+    }
+
+    /** Only the temporary subscription matches the last publication. */
+    private static void leaseFromTopic(TestGrid grid) {
+        Result.Received first = (Result.Received) grid.run(new DeliveryAction.ReceiveChosen("sub", List.of(1L), HOUR));
+        grid.run(new DeliveryAction.ReceiveFollowing(
+                "sub", List.of(new DeliveryRef("sub", first.queue(), 1, first.receipt())), 1, HOUR));
+        grid.run(new CatalogAction.CreateTemporary(
+                QueueSettings.of(TEMPORARY, "string")
+                        .withCapacity(10)
+                        .withFullPolicy(FullPolicy.DROP_OLDEST)
+                        .with(DeliverySettings.UNSET.withCapacityBytes(100L).withTopic("t")),
+                HOUR));
+        grid.run(TestGrid.offer(TOPIC, "temporary"));
+    }
+
+    static QueueState subscription(GridState state) {
+        return state.queues().get("sub").get();
     }
 
     private static void addKeyedQueue(TestGrid grid) {

@@ -14,7 +14,8 @@ public interface ContentSink {
     long UNKNOWN = -1;
 
     /**
-     * A queue. Its elements and dead letters follow, in the order in which they were offered.
+     * A queue. Its elements and dead letters follow, in the order in which they were offered. A topic is a queue with its qualified name
+     * and no elements [Q36].
      *
      * @param settings its settings
      * @param level feature level that readers of its elements need [U1]
@@ -43,7 +44,7 @@ public interface ContentSink {
     record Map(MapSettings settings, int level, int keyLevel, long entries) {}
 
     /** Called first, if the source knows these totals. */
-    default void begin(long queues, long maps, long producers) {}
+    default void begin(long queues, long topics, long maps, long producers) {}
 
     void queue(Queue queue);
 

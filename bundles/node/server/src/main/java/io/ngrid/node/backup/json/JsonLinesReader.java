@@ -31,6 +31,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ public final class JsonLinesReader {
     private String keyCodec = "";
     private String codec = "";
     private final Count queues = new Count("queues");
+    private final Count topics = new Count("topics");
     private final Count maps = new Count("maps");
     private final Count producers = new Count("producers");
     private final Count items = new Count("lines");
@@ -145,7 +147,11 @@ public final class JsonLinesReader {
                 entry(line);
             }
         } else if (line.contains("codec")) {
-            queue(line);
+            if (isOfTopic(line)) {
+                topic(line);
+            } else {
+                queue(line);
+            }
         } else if (line.contains("dedupDigest")) {
             key(line);
         } else if (line.contains("lastToken")) {
@@ -156,6 +162,9 @@ public final class JsonLinesReader {
             producer(line);
         } else if (line.contains("export")) {
             header(line);
+        } else if (line.contains("topic")) {
+            throw new IllegalArgumentException(
+                    "a line of a topic needs the member codec or dedupDigest. Elements belong to the queues of its subscriptions");
         } else {
             throw new IllegalArgumentException("a line needs one of the members queue, map, producer and export");
         }
@@ -171,6 +180,23 @@ public final class JsonLinesReader {
         for (Count total : List.of(queues, maps, producers)) {
             total.expect("the export", line.number(total.unit));
         }
+        topics.expect("the export", line.number(topics.unit, 0));
+    }
+
+    /** The settings of a subscription have both members. */
+    private static boolean isOfTopic(JsonMembers line) {
+        return line.contains("topic") && !line.contains("queue");
+    }
+
+    private void topic(JsonMembers line) {
+        endSection();
+        topics.add();
+        String name = line.text("topic");
+        section = "topic " + name;
+        QueueSettings settings =
+                line.settings(Settings.QUEUE.defaults(Names.ofTopic(name)), JsonLinesWriter.TOPIC_MEMBERS);
+        dedupKeys.expect(section, line.number("dedupKeys", ContentSink.UNKNOWN));
+        sink.queue(new ContentSink.Queue(settings, line.integer("level", 0), 0, 0, null, false, dedupKeys.expected));
     }
 
     private void queue(JsonMembers line) {
@@ -214,7 +240,7 @@ public final class JsonLinesReader {
     }
 
     private void key(JsonMembers line) {
-        requireSection("queue " + line.text("queue"));
+        requireSection(isOfTopic(line) ? "topic " + line.text("topic") : "queue " + line.text("queue"));
         dedupKeys.add();
         sink.key(new SavedKey(line.uuid("dedupDigest"), line.nanos("age", RestoreAction.MAX_NANOS)));
     }
@@ -226,7 +252,13 @@ public final class JsonLinesReader {
         for (Map.Entry<String, String> header : line.texts("headers").entrySet()) {
             options = options.withHeader(header.getKey(), header.getValue());
         }
-        return Envelope.wrap(line.bytes("element", codec), options.orderingKey().orElse(null), options.headers());
+        if (line.has("priority")) {
+            options = options.withPriority((int) line.atMost("priority", OfferOptions.MAX_PRIORITY));
+        }
+        if (line.has("timeToLive")) {
+            options = options.withTimeToLive(Duration.ofNanos(line.nanos("timeToLive", RestoreAction.MAX_NANOS)));
+        }
+        return Envelope.wrap(line.bytes("element", codec), options);
     }
 
     private void map(JsonMembers line) {
@@ -259,7 +291,7 @@ public final class JsonLinesReader {
                     line.integer("position", 0));
         } else {
             target = line.text("offeredTo");
-            Names.check("queue", target);
+            Names.checkQueue(target);
             result = new Result.Flag(line.bool("added"));
         }
         sink.producer(new SavedProducer(
@@ -283,6 +315,7 @@ public final class JsonLinesReader {
     private void endExport() {
         endSection();
         queues.end();
+        topics.end();
         maps.end();
         producers.end();
     }

@@ -4,7 +4,10 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Envelope;
@@ -57,6 +60,10 @@ public final class JsonLinesWriter implements ContentSink {
             "order",
             "dedup.window");
 
+    static final List<Setting<QueueSettings, ?>> TOPIC_MEMBERS = QUEUE_MEMBERS.stream()
+            .filter(setting -> List.of("codec", "classes", "dedup.window").contains(setting.key()))
+            .toList();
+
     private final Writer out;
     private final @Nullable ClassLoader classes;
     private final Consumer<String> notes;
@@ -79,9 +86,10 @@ public final class JsonLinesWriter implements ContentSink {
     }
 
     @Override
-    public void begin(long queues, long maps, long producers) {
+    public void begin(long queues, long topics, long maps, long producers) {
         write(new Line("export", VERSION)
                 .put("queues", queues)
+                .put("topics", topics > 0 ? topics : null)
                 .put("maps", maps)
                 .put("producers", producers));
     }
@@ -92,6 +100,13 @@ public final class JsonLinesWriter implements ContentSink {
         name = settings.name();
         deadLetterQueue = Objects.requireNonNullElse(queue.deadLetterQueue(), name + ".dlq");
         warned = false;
+        if (Names.isTopic(name)) {
+            write(ownerLine()
+                    .putAll(TOPIC_MEMBERS, settings)
+                    .put("level", queue.level())
+                    .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null));
+            return;
+        }
         elements = codec("queue " + name, settings.codec(), settings.classes());
         write(new Line("queue", name)
                 .putAll(QUEUE_MEMBERS, settings)
@@ -102,6 +117,10 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null));
     }
 
+    private Line ownerLine() {
+        return new Line(Names.isTopic(name) ? "topic" : "queue", Names.unqualified(name));
+    }
+
     @Override
     public void element(SavedElement element) {
         SavedElement.DeadLetter letter = element.deadLetter();
@@ -110,7 +129,9 @@ public final class JsonLinesWriter implements ContentSink {
         value(line, "element", elements, Envelope.payload(element.body()));
         Envelope envelope = Envelope.of(element.body());
         line.put("orderingKey", envelope.orderingKey())
-                .put("headers", envelope.headers().isEmpty() ? null : envelope.headers());
+                .put("headers", envelope.headers().isEmpty() ? null : envelope.headers())
+                .put("priority", envelope.priority() == OfferOptions.DEFAULT_PRIORITY ? null : envelope.priority())
+                .put("timeToLive", envelope.ttlNanos() == 0 ? null : Duration.ofNanos(envelope.ttlNanos()));
         if (letter != null) {
             line.put("deadLetterOf", name)
                     .put("reason", letter.reason())
@@ -134,9 +155,7 @@ public final class JsonLinesWriter implements ContentSink {
 
     @Override
     public void key(SavedKey key) {
-        write(new Line("queue", name)
-                .put("dedupDigest", key.digest().toString())
-                .put("age", Duration.ofNanos(key.ageNanos())));
+        write(ownerLine().put("dedupDigest", key.digest().toString()).put("age", Duration.ofNanos(key.ageNanos())));
     }
 
     @Override
@@ -256,7 +275,9 @@ public final class JsonLinesWriter implements ContentSink {
         <S> Line putAll(List<Setting<S, ?>> table, S settings) {
             for (Setting<S, ?> setting : table) {
                 Object value = setting.get(settings);
-                if (!List.of().equals(value)) {
+                if (value instanceof HeaderFilter) {
+                    put(setting.member(), value.toString());
+                } else if (!List.of().equals(value)) {
                     put(setting.member(), value instanceof Enum<?> constant ? Value.word(constant) : value);
                 }
             }

@@ -1,6 +1,8 @@
 package io.ngrid.node.backup.json;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.spi.settings.Setting;
@@ -98,8 +100,13 @@ final class JsonMembers {
 
     /** The settings of the queue or map that the line declares. */
     <S> S settings(SettingsTable<S> table) {
-        S settings = table.defaults(text(table.kind()));
-        for (Setting<S, ?> setting : table.all()) {
+        return settings(table.defaults(Names.check(table.kind(), text(table.kind()))), table.all());
+    }
+
+    /** Replaces the defaults of those of the given settings that the line has. */
+    <S> S settings(S defaults, List<Setting<S, ?>> allowed) {
+        S settings = defaults;
+        for (Setting<S, ?> setting : allowed) {
             if (has(setting.member())) {
                 settings = setting.with(settings, value(setting.member(), setting.type()));
             }
@@ -118,6 +125,8 @@ final class JsonMembers {
             return bool(name);
         } else if (type == List.class) {
             return list(name);
+        } else if (type == HeaderFilter.class) {
+            return HeaderFilter.parse(text(name));
         } else if (type.isEnum()) {
             return choice(name, (Enum<?>[]) type.getEnumConstants(), Value::word);
         }
