@@ -187,6 +187,15 @@ groups:
           summary: "Queue {{ $labels.queue }} is at least 90 % full."
           description: Add consumers or raise its capacity.
 
+      - alert: NGridSubscriptionFull
+        expr: max by (job, topic, queue) (ngrid_subscription_full and on (job, instance) ngrid_ready == 1) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Topic {{ $labels.topic }} refuses publications, because its subscription {{ $labels.queue }} is full."
+          description: Consume, purge or delete the subscription, or raise its capacity.
+
       - alert: NGridQueueNearItsShare
         expr: max by (job, queue, resource) (ngrid_queue_pressure) >= 0.7
         for: 1m

@@ -376,6 +376,26 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_subscription_full{job="ngrid",instance="a",topic="orders",queue="orders.mail"}', values: 1x40}
+      - {series: 'ngrid_subscription_full{job="ngrid",instance="a",topic="orders",queue="orders.audit"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridSubscriptionFull
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, topic: orders, queue: orders.mail, severity: critical}
+            exp_annotations:
+              summary: Topic orders refuses publications, because its subscription orders.mail is full.
+              description: Consume, purge or delete the subscription, or raise its capacity.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 0x40}
+      - {series: 'ngrid_subscription_full{job="ngrid",instance="a",topic="orders",queue="orders.mail"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NGridSubscriptionFull, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'ngrid_queue_pressure{job="ngrid",instance="a",queue="orders",resource="memory"}', values: 0.7x40}
       - {series: 'ngrid_queue_pressure{job="ngrid",instance="b",queue="orders",resource="memory"}', values: 0.71x40}
       - {series: 'ngrid_queue_pressure{job="ngrid",instance="a",queue="orders",resource="disk"}', values: 0.69x40}

@@ -17,6 +17,8 @@ import { nodesView } from "./views/nodes.js";
 import { overviewView } from "./views/overview.js";
 import { queueView } from "./views/queue.js";
 import { queuesView } from "./views/queues.js";
+import { topicView } from "./views/topic.js";
+import { topicsView } from "./views/topics.js";
 
 /** @import {Context, Overview, Session, View} from "./core/types.js" */
 
@@ -28,12 +30,13 @@ const LISTS = {
   "": overviewView,
   nodes: nodesView,
   queues: queuesView,
+  topics: topicsView,
   maps: mapsView,
   locks: locksView,
   events: eventsView,
 };
 /** @type {Record<string, (context: Context) => View>} */
-const DETAILS = { queues: queueView, maps: mapView };
+const DETAILS = { queues: queueView, topics: topicView, maps: mapView };
 
 const root = /** @type {HTMLElement} */ (document.getElementById("app"));
 

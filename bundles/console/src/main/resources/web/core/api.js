@@ -94,14 +94,15 @@ export const logIn = (user, password) =>
 export const endSession = () => request("logout", MONITORING_TIMEOUT_MILLIS, new URLSearchParams());
 
 /**
- * Lists all queues, maps or locks, so that filtering and sorting need no request and work while the node is gone.
- * @param {"queues" | "maps" | "locks"} route
+ * Lists all queues, topics, maps or locks, so that filtering and sorting need no request and work while the node is gone.
+ * @param {"queues" | "topics" | "maps" | "locks"} route
+ * @param {Query} [query]
  * @returns {Promise<any[]>}
  */
-export async function listAll(route) {
+export async function listAll(route, query = {}) {
   const byName = new Map();
   for (let offset = 0, total = 1; offset < total; offset += PAGE_LIMIT) {
-    const page = await monitor(route, { offset, limit: PAGE_LIMIT });
+    const page = await monitor(route, { ...query, offset, limit: PAGE_LIMIT });
     for (const item of page[route]) byName.set(item.name, item);
     total = page.total;
   }

@@ -7,7 +7,7 @@ function current() {
   return { path, query: new URLSearchParams(query.join("?")) };
 }
 
-/** The section and, if there is one, the name of the queue or map. */
+/** The section and, if there is one, the name of the queue, topic or map. */
 export function page() {
   const [section, name = ""] = current().path.split("/");
   try {

@@ -22,8 +22,8 @@
  */
 
 /**
- * @typedef {{severity: "CRITICAL" | "WARNING", code: string, subject: "CLUSTER" | "NODE" | "QUEUE" | "MAP",
- *   name: string, summary: string, advice: string}} Finding
+ * @typedef {{severity: "CRITICAL" | "WARNING", code: string, subject: "CLUSTER" | "NODE" | "QUEUE" | "MAP"
+ *   | "TOPIC", name: string, summary: string, advice: string}} Finding
  */
 
 /**
@@ -36,7 +36,13 @@
 /**
  * @typedef {{name: string, source: string, codec: string, paused: boolean, ready: number, delayed: number,
  *   inFlight: number, dead: number, capacity: number, offeredPerSecond: number, takenPerSecond: number,
- *   oldestMillis: number, consumers: number, handlingP99Micros: number}} Queue
+ *   oldestMillis: number, consumers: number, handlingP99Micros: number, topic: string, filter: string,
+ *   dropped: number, remainingMillis: number}} Queue
+ */
+
+/**
+ * @typedef {{name: string, codec: string, published: number, publishedPerSecond: number, subscriptions: Queue[],
+ *   fullSubscriptions: string[]}} Topic
  */
 
 /**
@@ -47,7 +53,7 @@
 /**
  * @typedef {{sequence: number, state: "READY" | "DELAYED" | "IN_FLIGHT" | "DEAD", attempts: number, ageMillis: number,
  *   remainingMillis: number, node: string, reason: string, content: Content, orderingKey: string,
- *   headers: Record<string, string>}} QueueElement
+ *   headers: Record<string, string>, priority: number, ttlMillis: number}} QueueElement
  */
 
 /**
@@ -70,7 +76,7 @@
 /**
  * What the frame offers to a view.
  * @typedef {object} Context
- * @property {string} name the queue or map in the address
+ * @property {string} name the queue, topic or map in the address
  * @property {(role: Role) => boolean} may whether the user has a role
  * @property {() => void} redraw
  * @property {() => void} changed reports that the user has changed something, or may have

@@ -9,12 +9,18 @@ import { badge, faint } from "./widgets.js";
 /** @type {Record<string, string>} */
 const CHANNELS = { SHELL: "shell", JAVA: "Java", CLUSTER: "cluster" };
 
+/**
+ * Where the target of an action is shown, by the action's first word.
+ * @type {Record<string, string | undefined>}
+ */
+const SECTIONS = { queue: "queues", element: "queues", topic: "topics", map: "maps" };
+
 /** @param {ClusterEvent} event */
 export const eventKey = (event) => `${event.timeMillis} ${event.node} ${event.action} ${event.target}`;
 
 /** @param {ClusterEvent} event */
 function target({ action, target }) {
-  const section = /^(queue|element)-/.test(action) ? "queues" : action.startsWith("map-") ? "maps" : "";
+  const section = SECTIONS[action.split("-")[0]];
   if (!target) return faint(NONE);
   return section ? h("a", { href: link(section, target.split("#")[0]) }, target) : target;
 }

@@ -45,6 +45,7 @@ function destination({ code, subject, name }) {
   if (code === "dead-letters") return { text: "View dead letters", href: link("queues", name, { state: "DEAD" }) };
   if (code === "stalled") return { text: "View queue", href: link("queues", name, { state: "IN_FLIGHT" }) };
   if (subject === "QUEUE") return { text: "View queue", href: link("queues", name) };
+  if (subject === "TOPIC") return { text: "View topic", href: link("topics", name) };
   if (code === "more") return { text: "View queues", href: link("queues") };
   if (subject === "MAP" || code === "maps-memory") return { text: "View maps", href: link("maps", name) };
   return { text: "View nodes", href: link("nodes") };

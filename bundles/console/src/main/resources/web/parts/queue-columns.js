@@ -8,20 +8,30 @@ import { amount, badge, faint, toned } from "./widgets.js";
 /** @import {SortableColumn} from "./table.js" */
 
 /** @param {Queue} queue */
-export const unconsumed = (queue) => queue.consumers === 0 && !queue.source;
+export const isTemporary = (queue) => queue.remainingMillis >= 0;
+
+/** @param {Queue} queue */
+export const sizeOf = (queue) => queue.ready + queue.delayed + queue.inFlight;
+
+/**
+ * The consumers of a temporary queue are not reported.
+ * @param {Queue} queue
+ */
+export const unconsumed = (queue) => queue.consumers === 0 && !queue.source && !isTemporary(queue);
 
 /**
  * A missing consumer is a warning only while elements wait for it.
  * @param {Queue} queue
  */
 export const queueBadges = (queue) => [
+  isTemporary(queue) && badge("info", "Temporary"),
   queue.paused && badge("warn", "Paused"),
   unconsumed(queue) && badge(queue.ready > 0 ? "warn" : "neutral", "No consumer"),
 ];
 
 /**
  * @param {string} title
- * @param {Exclude<keyof Queue, "name" | "source" | "codec" | "paused">} id
+ * @param {Exclude<keyof Queue, "name" | "source" | "codec" | "paused" | "topic" | "filter">} id
  * @param {string} kind
  * @param {(value: number, queue: Queue) => Child} show
  * @returns {SortableColumn<Queue>}
@@ -35,15 +45,52 @@ function figure(title, id, kind, show = (value) => amount(value)) {
   };
 }
 
+/** @type {SortableColumn<Queue>} */
+const NAME = {
+  title: "Queue",
+  kind: "prose",
+  sort: { id: "name", by: (queue) => queue.name },
+  cell: (queue) =>
+    h("div.row.dense", null, h("a", { href: link("queues", queue.name) }, queue.name), queueBadges(queue)),
+};
+
+/** @type {SortableColumn<Queue>} */
+const SIZE = {
+  title: "Elements",
+  kind: "number",
+  sort: { id: "size", by: sizeOf },
+  cell: (queue) => amount(sizeOf(queue)),
+};
+
+const OLDEST = figure("Oldest", "oldestMillis", "optional", (value) => (value > 0 ? duration(value) : faint(NONE)));
+
+/** @type {SortableColumn<Queue>[]} */
+export const SUBSCRIPTION_COLUMNS = [
+  NAME,
+  { title: "Filter", kind: "prose secondary", cell: ({ filter }) => (filter ? h("span.mono", null, filter) : faint("all")) },
+  SIZE,
+  figure("Dead", "dead", "secondary"),
+  figure("Dropped", "dropped", "secondary"),
+  figure("Taken/s", "takenPerSecond", "optional", (value) => amount(value, rate)),
+  OLDEST,
+];
+
+/** @type {SortableColumn<Queue>[]} */
+export const TEMPORARY_COLUMNS = [
+  NAME,
+  {
+    title: "Topic",
+    kind: "prose",
+    cell: ({ topic }) => (topic ? h("a", { href: link("topics", topic) }, topic) : faint(NONE)),
+  },
+  SIZE,
+  figure("Dropped", "dropped", "secondary"),
+  figure("Lease ends in", "remainingMillis", "secondary", duration),
+];
+
 /** @type {SortableColumn<Queue>[]} */
 export const QUEUE_COLUMNS = [
-  {
-    title: "Queue",
-    kind: "prose",
-    sort: { id: "name", by: (queue) => queue.name },
-    cell: (queue) =>
-      h("div.row.dense", null, h("a", { href: link("queues", queue.name) }, queue.name), queueBadges(queue)),
-  },
+  NAME,
   figure("Ready", "ready", ""),
   figure("Delayed", "delayed", "optional"),
   figure("In flight", "inFlight", "secondary"),
@@ -58,7 +105,7 @@ export const QUEUE_COLUMNS = [
   ),
   figure("Offered/s", "offeredPerSecond", "secondary", (value) => amount(value, rate)),
   figure("Taken/s", "takenPerSecond", "secondary", (value) => amount(value, rate)),
-  figure("Oldest", "oldestMillis", "optional", (value) => (value > 0 ? duration(value) : faint(NONE))),
+  OLDEST,
   figure("Handling p99", "handlingP99Micros", "optional", (value) => (value > 0 ? micros(value) : faint(NONE))),
   figure("Consumers", "consumers", "secondary"),
 ];

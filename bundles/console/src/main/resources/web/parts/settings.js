@@ -8,7 +8,7 @@ import { button, card, facts, faint } from "./widgets.js";
 /** @import {Resource} from "../core/resource.js" */
 /** @import {Context, SettingField, Settings} from "../core/types.js" */
 /** @import {Field} from "./dialogs.js" */
-/** @typedef {"queue" | "map"} Kind */
+/** @typedef {"queue" | "topic" | "map"} Kind */
 
 /** The codecs for which the server can encode what a user types. */
 export const TEXT_CODECS = ["string", "bytes", "json"];

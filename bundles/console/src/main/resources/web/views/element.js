@@ -6,6 +6,7 @@ import { numberParameter } from "../core/route.js";
 import { contentViewer } from "../parts/content.js";
 import { drawer } from "../parts/drawer.js";
 import { fetched } from "../parts/loaded.js";
+import { DEFAULT_PRIORITY } from "../parts/offer.js";
 import { badge, facts } from "../parts/widgets.js";
 import { elementActions, waitsForKey } from "./element-actions.js";
 
@@ -65,6 +66,8 @@ function describe(element) {
     [state === "DEAD" ? "Failed" : "Offered", ageMillis >= 0 && `${duration(ageMillis)} ago`],
     [state === "DELAYED" ? "Due" : "Lease ends", remainingMillis >= 0 && `in ${duration(remainingMillis)}`],
     ["Due", waitsForKey(element) && "waits for its key: an earlier element must finish first"],
+    ["Priority", element.priority !== DEFAULT_PRIORITY && String(element.priority)],
+    ["Time to live", element.ttlMillis >= 0 && duration(element.ttlMillis)],
     ["Ordering key", orderingKey],
     [state === "IN_FLIGHT" ? "Held by" : "Last held by", node],
   ];

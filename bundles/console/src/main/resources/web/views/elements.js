@@ -4,6 +4,7 @@ import { bytes, count, duration, label, NONE, time } from "../core/format.js";
 import { Resource } from "../core/resource.js";
 import { go, linkHere, numberParameter, parameter } from "../core/route.js";
 import { fetched } from "../parts/loaded.js";
+import { DEFAULT_PRIORITY } from "../parts/offer.js";
 import { table } from "../parts/table.js";
 import { badge, button, card, empty, faint } from "../parts/widgets.js";
 import { elementActions, waitsForKey } from "./element-actions.js";
@@ -51,8 +52,11 @@ const headerList = (headers) =>
     .map(([name, value]) => `${name}=${value}`)
     .join(", ");
 
-/** @param {QueueElement["state"]} state */
-function columns(state) {
+/**
+ * @param {QueueElement["state"]} state
+ * @param {QueueElement[]} elements
+ */
+function columns(state, elements) {
   /** @type {(Column<QueueElement> | false)[]} */
   const all = [
     {
@@ -77,6 +81,10 @@ function columns(state) {
     state === "IN_FLIGHT" && column("Held by", "", (element) => element.node),
     state === "IN_FLIGHT" &&
       column("Lease ends in", "number secondary", (element) => duration(element.remainingMillis)),
+    elements.some(({ priority }) => priority !== DEFAULT_PRIORITY) &&
+      column("Priority", "number", ({ priority }) => String(priority)),
+    elements.some(({ ttlMillis }) => ttlMillis >= 0) &&
+      column("Time to live", "number secondary", ({ ttlMillis }) => (ttlMillis >= 0 ? duration(ttlMillis) : "")),
     column("Attempts", "number secondary", (element) => count(element.attempts)),
     column(state === "DEAD" ? "Dead for" : "Age", "number secondary", (element) => duration(element.ageMillis)),
     column("Size", "number optional", (element) => bytes(element.content.sizeBytes)),
@@ -136,7 +144,7 @@ export function elementBrowser(context) {
     };
     return table(
       "Elements",
-      [...(context.may("manager") ? [selection] : []), ...columns(state.id)],
+      [...(context.may("manager") ? [selection] : []), ...columns(state.id, elements)],
       elements,
       ({ sequence }) => sequence,
     );

@@ -15,6 +15,7 @@ export const SECTIONS = {
   "": "Overview",
   nodes: "Nodes",
   queues: "Queues",
+  topics: "Topics",
   maps: "Maps",
   locks: "Locks",
   events: "Events",

@@ -1,6 +1,8 @@
 import { post } from "../core/api.js";
 import { plural } from "../core/format.js";
 import { ask, confirmation, perform } from "../parts/dialogs.js";
+import { DUPLICATE, OFFER_FIELDS, offerParameters } from "../parts/offer.js";
+import { sizeOf } from "../parts/queue-columns.js";
 import { deleteButton, TEXT_CODECS } from "../parts/settings.js";
 import { button } from "../parts/widgets.js";
 
@@ -12,7 +14,7 @@ import { button } from "../parts/widgets.js";
  */
 export function queueActions(context, queue) {
   if (!context.may("manager")) return [];
-  const size = queue.ready + queue.delayed + queue.inFlight;
+  const size = sizeOf(queue);
   const contents = size + queue.dead > 0 ? `${plural(size, "element")} and ${plural(queue.dead, "dead letter")}` : "";
   return [
     TEXT_CODECS.includes(queue.codec) && !queue.source && button("Offer", () => offer(context), { icon: "plus" }),
@@ -29,10 +31,12 @@ function offer(context) {
   ask(context, {
     title: `Offer an element to ${context.name}`,
     text: "Consumers receive it like any other element.",
-    fields: [{ name: "text", label: "Content", multiline: true, required: true }],
+    fields: OFFER_FIELDS,
     confirm: "Offer",
-    run: ({ text }) =>
-      post("queue/offer", { queue: context.name, text }).then(() => `Offered an element to ${context.name}.`),
+    async run(values) {
+      const { result } = await post("queue/offer", { ...offerParameters(values), queue: context.name });
+      return result === "duplicate" ? DUPLICATE : `Offered an element to ${context.name}.`;
+    },
   });
 }
 

@@ -6,7 +6,7 @@ import { link } from "../core/route.js";
 import { charts } from "../parts/charts.js";
 import { findingCard } from "../parts/findings.js";
 import { polled } from "../parts/loaded.js";
-import { queueBadges } from "../parts/queue-columns.js";
+import { isTemporary, queueBadges, sizeOf } from "../parts/queue-columns.js";
 import { settingsCard } from "../parts/settings.js";
 import { table } from "../parts/table.js";
 import { card, empty, faint, heading, notice } from "../parts/widgets.js";
@@ -68,20 +68,31 @@ export function queueView(context) {
               ".",
             ),
           ),
+        isTemporary(queue) &&
+          notice(
+            "info",
+            `This queue is deleted in ${duration(queue.remainingMillis)} unless its owner renews the lease.`,
+          ),
         findingCard(findings),
-        plots.show(history),
+        !isTemporary(queue) && plots.show(history),
         browser.render(queue, settings.data?.settings["dead.letters"]),
         h(
           "div.columns",
           { key: "details" },
-          card(
-            "Consumers",
-            null,
-            consumers.length > 0
-              ? table("Consumers", CONSUMER_COLUMNS, consumers, (consumer) => `${consumer.node} ${consumer.bundle}`)
-              : empty("No consumer", "No bundle on a reachable node takes elements from this queue."),
+          !isTemporary(queue) &&
+            card(
+              "Consumers",
+              null,
+              consumers.length > 0
+                ? table("Consumers", CONSUMER_COLUMNS, consumers, (consumer) => `${consumer.node} ${consumer.bundle}`)
+                : empty("No consumer", "No bundle on a reachable node takes elements from this queue."),
+            ),
+          settingsCard(
+            isTemporary(queue) ? { ...context, may: () => false } : context,
+            "queue",
+            settings,
+            context.changed,
           ),
-          settingsCard(context, "queue", settings, context.changed),
         ),
       ]),
   };
@@ -89,11 +100,13 @@ export function queueView(context) {
 
 /** @param {Queue} queue */
 function summary(queue) {
-  const size = queue.ready + queue.delayed + queue.inFlight;
+  const size = sizeOf(queue);
   return [
     queue.capacity > 0 ? `${count(size)} of at most ${plural(queue.capacity, "element")}` : plural(size, "element"),
     queue.oldestMillis > 0 && ` · oldest ${duration(queue.oldestMillis)}`,
-    ` · ${plural(queue.consumers, "consumer")} · codec ${queue.codec} · `,
+    !isTemporary(queue) && ` · ${plural(queue.consumers, "consumer")}`,
+    queue.topic && [" · topic ", h("a", { href: link("topics", queue.topic) }, queue.topic)],
+    ` · codec ${queue.codec} · `,
     h("a", { href: link("events", "", { q: queue.name }) }, "events"),
   ];
 }

@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Printable;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.view.NodeView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +84,40 @@ class ApiTest {
         await().untilAsserted(() -> assertThat(
                         console.get("events", "filter=LIFE&limit=1").ok().findValuesAsText("action"))
                 .containsExactly("queue-delete"));
+    }
+
+    @Test
+    void publishesToATopicAndShowsItsSubscriptions() {
+        result("topic/create", "topic=news");
+        result("topic/subscribe", "topic=news&name=eu&filter=region%3Deu&capacity=1");
+        try (TemporaryQueue<String> temporary =
+                console.node.topic("news", Codecs.string()).subscribeTemporarily(HeaderFilter.ALL, 1_000)) {
+            String publication = "topic=news&text=a&header.region=eu&priority=9&ttl=1h";
+            assertThat(result("topic/publish", publication + "&dedup.key=k")).isEqualTo("published");
+            assertThat(result("topic/publish", publication + "&dedup.key=k")).isEqualTo("duplicate");
+            assertThat(console.post("topic/publish", publication).error()).isEqualTo("409 rejected");
+            assertThat(console.post("topic/publish", "topic=news&text=a&colour=red")
+                            .error())
+                    .isEqualTo("400 invalid");
+            assertThat(console.post("queue/offer", "queue=news.eu&text=a&priority=x")
+                            .error())
+                    .isEqualTo("400 invalid");
+
+            JsonNode element = console.get("elements", "queue=news.eu").ok().at("/elements/0");
+            assertThat(element.get("priority").asInt()).isEqualTo(9);
+            assertThat(element.get("ttlMillis").asLong()).isEqualTo(3_600_000);
+            String name = temporary.queue().name();
+            JsonNode detail = console.get("topic", "topic=news").ok();
+            assertThat(detail.at("/topic/subscriptions").findValuesAsText("name"))
+                    .containsExactly("news.eu", name);
+            assertThat(detail.get("findings").findValuesAsText("code")).containsExactly("subscription-full");
+            assertThat(console.get("queues", "temporary=true").ok().findValuesAsText("name"))
+                    .containsExactly(name);
+            assertThat(console.get("queues", "").ok().findValuesAsText("name")).noneMatch(each -> each.contains(":"));
+        }
+        assertThat(console.post("topic/delete", "topic=news").error()).isEqualTo("409 rejected");
+        result("topic/delete", "topic=news&force=true");
+        assertThat(console.get("topic/settings", "topic=news").error()).isEqualTo("404 not-found");
     }
 
     @Test

@@ -38,6 +38,12 @@ public interface ClusterMXBean {
     @Description("Names of the queues for which no connected node reports a consumer, except dead-letter queues.")
     List<String> getQueuesWithoutConsumer();
 
+    @Description("One line per topic, with its publications and subscriptions.")
+    List<String> getTopics();
+
+    @Description("One line per temporary queue, with its size, remaining lease and topic. They have no MBeans.")
+    List<String> getTemporaryQueues();
+
     @Description("One line per consuming bundle, node and queue.")
     List<String> getConsumers();
 
@@ -69,6 +75,21 @@ public interface ClusterMXBean {
             @Description(
                             "Keys of a queue's configuration file, as in 'capacity=1000; max.deliveries=3'; empty for the defaults.")
                     String settings);
+
+    @Description("Creates a topic on all nodes, even if it was deleted.")
+    String createTopic(
+            @Description("Name of the topic.") String name,
+            @Description(
+                            "Keys of a topic's configuration file, as in 'codec=json; dedup.window=1h'; empty for the defaults.")
+                    String settings);
+
+    @Description(value = "Shows up to 100 ready elements of a temporary queue.", reads = true)
+    String showTemporaryQueue(
+            @Description("Name of the queue, as TemporaryQueues shows it.") String name,
+            @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
+
+    @Description("Deletes a temporary queue with its elements.")
+    void deleteTemporaryQueue(@Description("Name of the queue, as TemporaryQueues shows it.") String name);
 
     @Description("Creates a map on all nodes, even if it was deleted.")
     String createMap(

@@ -1,5 +1,6 @@
 package io.ngrid.management;
 
+import io.ngrid.api.OfferOptions;
 import java.util.Map;
 import javax.management.ConstructorParameters;
 
@@ -20,6 +21,8 @@ import javax.management.ConstructorParameters;
  * @param note why the content is in hexadecimal; otherwise empty
  * @param orderingKey its ordering key, or empty; a delayed element without a remaining delay waits for this key
  * @param headers its headers by name
+ * @param priority 0 to 9; the highest is delivered first
+ * @param ttlMillis the time to live with which it was offered; -1 if it has none
  */
 public record ElementInfo(
         long sequence,
@@ -35,7 +38,60 @@ public record ElementInfo(
         boolean truncated,
         String note,
         String orderingKey,
-        Map<String, String> headers) {
+        Map<String, String> headers,
+        int priority,
+        long ttlMillis) {
+    /** Creates an element with the default priority and no time to live. A proxy uses this for the data of an older node. */
+    @ConstructorParameters({
+        "sequence",
+        "state",
+        "attempts",
+        "ageMillis",
+        "remainingMillis",
+        "node",
+        "reason",
+        "format",
+        "content",
+        "sizeBytes",
+        "truncated",
+        "note",
+        "orderingKey",
+        "headers"
+    })
+    public ElementInfo(
+            long sequence,
+            String state,
+            int attempts,
+            long ageMillis,
+            long remainingMillis,
+            String node,
+            String reason,
+            String format,
+            String content,
+            int sizeBytes,
+            boolean truncated,
+            String note,
+            String orderingKey,
+            Map<String, String> headers) {
+        this(
+                sequence,
+                state,
+                attempts,
+                ageMillis,
+                remainingMillis,
+                node,
+                reason,
+                format,
+                content,
+                sizeBytes,
+                truncated,
+                note,
+                orderingKey,
+                headers,
+                OfferOptions.DEFAULT_PRIORITY,
+                -1);
+    }
+
     /** Creates an element without an ordering key or headers. A proxy uses this for the data of an older node. */
     @ConstructorParameters({
         "sequence",

@@ -102,9 +102,22 @@ public interface QueueMXBean {
     @Description("Whether the queue has the setting order = strict.")
     boolean isStrictOrder();
 
+    @Description("Topic that the queue subscribes to; empty if there is none.")
+    String getTopic();
+
+    @Description("Publications of that topic that enter the queue; empty if all do.")
+    String getFilter();
+
     @Description(
             "Offers a text element and returns false if the queue is full. Requires the string, bytes or json codec.")
     boolean offerText(@Description("The element.") String text);
+
+    @Description("Offers a text element with options. Returns ADDED, DUPLICATE or FULL.")
+    String offerTextWith(
+            @Description("The element.") String text,
+            @Description(
+                            "Options, as in 'priority=9; ttl=1h; delay=5s; dedup.key=k; ordering.key=k; header.region=eu'; may be empty.")
+                    String options);
 
     @Description("Removes and returns the head, or null if the queue is empty. Binary data is shown in hexadecimal.")
     @Nullable
@@ -115,7 +128,8 @@ public interface QueueMXBean {
     String peekText();
 
     @Description(
-            value = "Skips offset elements and returns up to max (1 to 10,000) in queue order, without removing them.",
+            value =
+                    "Skips offset elements and returns up to max (1 to 10,000) in delivery order, without removing them.",
             reads = true)
     List<String> browse(
             @Description("Number of elements to skip.") long offset,

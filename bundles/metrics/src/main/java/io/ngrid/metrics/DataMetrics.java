@@ -1,7 +1,9 @@
 package io.ngrid.metrics;
 
+import io.ngrid.api.Names;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeStatus.MapView;
 import io.ngrid.spi.view.NodeStatus.QueueView;
@@ -15,9 +17,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The metrics of queues and maps. Dead-letter queues appear only as the state {@code dead} of their source. */
+/** The metrics of queues, topics and maps. Dead-letter queues appear only as the state {@code dead} of their source, and temporary queues only in counts. */
 final class DataMetrics {
     private record Elements(String queue, String state, long count) {}
+
+    private record Subscription(TopicSummary topic, String queue) {}
 
     private DataMetrics() {}
 
@@ -33,6 +37,11 @@ final class DataMetrics {
                         .toList(),
                 out);
         resources(status.applied().queueResources(), out);
+        out.gauge(
+                "temporary_queues",
+                "Temporary queues, including temporary subscriptions.",
+                status.temporaryQueues().size());
+        topics(monitoring.topics(), out);
         maps(status, out);
     }
 
@@ -44,7 +53,9 @@ final class DataMetrics {
                 "Whether this node's heap or memory limit is too small.",
                 !resources.problem().isEmpty());
         Families.Series<Usage> largest = out.each(
-                resources.largest(),
+                resources.largest().stream()
+                        .filter(usage -> !usage.topic() && !Names.isTemporary(usage.queue()))
+                        .toList(),
                 usage -> Labels.of(
                         "queue",
                         usage.queue(),
@@ -97,6 +108,23 @@ final class DataMetrics {
                 "queue_dropped",
                 "Elements purged, or dropped for newer ones.",
                 queue -> queue.deliveries().dropped());
+    }
+
+    private static void topics(List<TopicSummary> all, Families out) {
+        Families.Series<TopicSummary> topics = out.each(all, topic -> Labels.of("topic", topic.name()));
+        topics.counter(
+                "topic_published", "Publications, without duplicates and refused ones.", TopicSummary::published);
+        topics.gauge(
+                "topic_temporary_subscriptions", "Temporary subscriptions of the topic.", TopicSummary::temporaryCount);
+        List<Subscription> durable = all.stream()
+                .flatMap(topic ->
+                        topic.durableSubscriptions().stream().map(queue -> new Subscription(topic, queue.name())))
+                .toList();
+        out.each(durable, each -> Labels.of("topic", each.topic().name(), "queue", each.queue()))
+                .gauge(
+                        "subscription_full",
+                        "Whether the capacity of a durable subscription refuses publications.",
+                        each -> each.topic().fullSubscriptions().contains(each.queue()) ? 1 : 0);
     }
 
     private static void maps(NodeStatus status, Families out) {

@@ -7,15 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Durability;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeStatus;
@@ -143,6 +147,8 @@ class MetricsServletTest {
     @Test
     void manualAndRulesNameTheExportedMetrics() throws Exception {
         workload();
+        nodes.get(0).topic("news", Codecs.string()).subscribe("mail", HeaderFilter.ALL);
+        management.monitoring().statusNow();
         List<String> exported =
                 new ArrayList<>(find("# TYPE (\\w+)", get("/metrics").text()));
         // These need peers, TLS or a large queue.
@@ -163,6 +169,28 @@ class MetricsServletTest {
     }
 
     @Test
+    void topicsHaveSeriesAndTemporaryQueuesAreOnlyCounted() throws Exception {
+        NGridNode node = watch(start(0, Ports.free(1)));
+        await().atMost(LONG).until(node::canServe);
+        DistributedTopic<String> news = node.topic("news", Codecs.string());
+        node.createQueue(
+                QueueSettings.of("mail", "string").withCapacity(1).with(DeliverySettings.UNSET.withTopic("news")));
+        try (TemporaryQueue<String> temporary = news.subscribeTemporarily(HeaderFilter.ALL, 1_000)) {
+            news.publish("a");
+            temporary.queue().receive(LONG, LONG).orElseThrow().ack();
+            management.monitoring().statusNow();
+
+            assertThat(series())
+                    .contains(
+                            "ngrid_topic_published_total{topic=\"news\"} 1.0",
+                            "ngrid_topic_temporary_subscriptions{topic=\"news\"} 1.0",
+                            "ngrid_subscription_full{queue=\"mail\",topic=\"news\"} 1.0",
+                            "ngrid_temporary_queues 1.0")
+                    .noneMatch(line -> line.contains("topic:") || line.contains("temporary:"));
+        }
+    }
+
+    @Test
     void queueThatUsesMostOfTheMemoryIsNamed() throws Exception {
         NGridNode node = NGridNodes.start(NGridConfig.builder()
                 .port(Ports.free(1)[0])
@@ -179,7 +207,8 @@ class MetricsServletTest {
         management.monitoring().statusNow();
         assertThat(series())
                 .contains("ngrid_queues_memory_limit_bytes 65536.0", "ngrid_node_memory_too_small 0.0")
-                .anyMatch(line -> line.startsWith("ngrid_queue_pressure{queue=\"orders\",resource=\"memory\"} 0.8"))
+                .anyMatch(line ->
+                        line.matches("ngrid_queue_pressure\\{queue=\"orders\",resource=\"memory\"} 0\\.(89|90).*"))
                 .anyMatch(line -> line.startsWith("ngrid_queue_usage_bytes{queue=\"orders\",resource=\"memory\"} 5"));
         assertThat(Promtool.run(get("/metrics").text(), "check", "metrics")).isEmpty();
     }

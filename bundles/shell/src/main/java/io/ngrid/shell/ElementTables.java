@@ -13,6 +13,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.view.HeldElement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -58,11 +59,13 @@ final class ElementTables {
         return table.whenEmpty("no elements");
     }
 
-    /** Has the columns for ordering keys and headers only if an element has either. */
+    /** Has the columns for ordering keys and headers only if an element has either, and likewise for priorities and times to live. */
     static Table list(List<ElementView> elements) {
         boolean hasOptions = elements.stream()
                 .anyMatch(element ->
                         !element.orderingKey().isEmpty() || !element.headers().isEmpty());
+        boolean hasPriorities = elements.stream().anyMatch(ElementView::hasPriority);
+        boolean hasTtls = elements.stream().anyMatch(element -> element.ttlMillis() >= 0);
         List<Column> columns = new ArrayList<>(List.of(
                 number("Sequence", 0),
                 name("State", 0),
@@ -76,6 +79,12 @@ final class ElementTables {
         if (hasOptions) {
             columns.add(preview("Ordering key", 1).notScripted());
             columns.add(preview("Headers", 5).notScripted());
+        }
+        if (hasPriorities) {
+            columns.add(number("Priority", 1).notScripted());
+        }
+        if (hasTtls) {
+            columns.add(number("TTL", 2).notScripted());
         }
         Table table = new Table(columns.toArray(Column[]::new));
         for (ElementView element : elements) {
@@ -93,6 +102,12 @@ final class ElementTables {
             if (hasOptions) {
                 row.add(orDash(element.orderingKey()));
                 row.add(orDash(Formats.join(headers(element))));
+            }
+            if (hasPriorities) {
+                row.add(element.priority());
+            }
+            if (hasTtls) {
+                row.add(ttl(element));
             }
             table.row(row.toArray());
         }
@@ -112,11 +127,21 @@ final class ElementTables {
                 .row("Reason", orDash(element.reason()))
                 .row("Bytes", content.sizeBytes())
                 .row("Format", word(content.format()) + (content.truncated() ? ", truncated" : ""));
+        if (element.hasPriority()) {
+            table.row("Priority", element.priority());
+        }
+        if (element.ttlMillis() >= 0) {
+            table.row("Time to live", ttl(element));
+        }
         if (!element.orderingKey().isEmpty()) {
             table.row("Ordering key", element.orderingKey());
         }
         headers(element).forEach(header -> table.row("Header", header));
         return content.note().isEmpty() ? table : table.row("Note", content.note());
+    }
+
+    private static Cell ttl(ElementView element) {
+        return Formats.ttl(Duration.ofMillis(Math.max(0, element.ttlMillis())));
     }
 
     private static Cell remaining(ElementView element) {

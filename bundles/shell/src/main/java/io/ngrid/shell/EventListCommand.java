@@ -17,7 +17,7 @@ public final class EventListCommand extends TableCommand {
     @Option(name = "--max", description = "Maximum number of events to show; the last 1,000 are kept")
     private int max = 20;
 
-    @Option(name = "--target", description = "Show only the events of this queue, map or node")
+    @Option(name = "--target", description = "Show only the events of this queue, topic, map or node")
     @Completion(QueueNameCompleter.class)
     private @Nullable String target;
 

@@ -8,6 +8,7 @@ import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.IOException;
@@ -86,6 +87,10 @@ abstract class NodeCommand implements Action {
         return management().queues(CurrentUser.actor());
     }
 
+    final TopicOperations topics() {
+        return management().topics(CurrentUser.actor());
+    }
+
     final MapOperations maps() {
         return management().maps(CurrentUser.actor());
     }
@@ -111,7 +116,10 @@ abstract class NodeCommand implements Action {
     /** Returns the current status of a queue. */
     final NodeStatus.QueueView queueStatus(String queue) {
         queues().storedSettings(queue); // catches up, and lists the valid names if the queue does not exist
-        return find("queue", queue, monitoring().status().queues(), NodeStatus.QueueView::name);
+        return monitoring()
+                .status()
+                .queue(queue)
+                .orElseThrow(() -> new NotFoundException("there is no queue " + queue));
     }
 
     /** Looks up a queue or map by name, and fails the command if it does not exist. */

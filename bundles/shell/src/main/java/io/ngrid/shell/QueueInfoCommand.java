@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.api.Names;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.NodeStatus;
@@ -51,7 +52,15 @@ public final class QueueInfoCommand extends TableCommand {
 
     private Map<String, Object> json(NodeStatus.QueueView status) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("queue", find("queue", queue, monitoring().queues(), QueueSummary::name));
+        json.put(
+                "queue",
+                find(
+                        "queue",
+                        queue,
+                        Names.isTemporary(queue)
+                                ? monitoring().temporaryQueues()
+                                : monitoring().queues(),
+                        QueueSummary::name));
         json.put("settings", queues().settings(queue));
         json.put("deliveries", status.deliveries());
         json.put("held", hasDeliveries() ? queues().held(queue) : List.of());

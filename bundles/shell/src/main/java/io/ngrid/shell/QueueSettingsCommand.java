@@ -1,21 +1,14 @@
 package io.ngrid.shell;
 
-import java.util.List;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** A command that takes queue settings as options. */
-abstract class QueueSettingsCommand extends NodeCommand {
-    @Option(name = "--codec", description = "Element codec: string, bytes, json or kryo")
-    @Completion(
-            value = StringsCompleter.class,
-            values = {"string", "bytes", "json", "kryo"})
-    private @Nullable String codec;
-
-    @Option(name = "--classes", description = "For codec json or kryo: class names, separated by commas")
-    private @Nullable String classes;
+abstract class QueueSettingsCommand extends CodecSettingsCommand {
+    static final String FILTER_HELP =
+            "Publications that enter the subscription, as 'region=eu|us, type=order'; all for no filter";
 
     @Option(name = "--capacity", description = "Maximum number of elements; none for no limit")
     private @Nullable String capacity;
@@ -50,16 +43,16 @@ abstract class QueueSettingsCommand extends NodeCommand {
             values = {"normal", "strict"})
     private @Nullable String order;
 
-    @Option(name = "--dedup-window", description = "Time for which deduplication keys are remembered, such as 1h")
-    private @Nullable String dedupWindow;
+    @Option(name = "--topic", description = "Topic that the queue subscribes to; empty for none")
+    @Completion(TopicNameCompleter.class)
+    private @Nullable String topic;
 
-    @Option(name = SettingsOptions.SETTING, multiValued = true, description = SettingsOptions.SETTING_HELP)
-    private @Nullable List<String> pairs;
+    @Option(name = "--filter", description = FILTER_HELP)
+    private @Nullable String filter;
 
+    @Override
     final SettingsOptions options() {
-        return new SettingsOptions()
-                .with("codec", codec)
-                .with("classes", classes)
+        return super.options()
                 .with("capacity", capacity)
                 .with("capacity.bytes", capacityBytes)
                 .with("full.policy", fullPolicy)
@@ -67,7 +60,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
                 .with("max.deliveries", maxDeliveries)
                 .with("dead.letters", deadLetters)
                 .with("order", order)
-                .with("dedup.window", dedupWindow)
-                .withPairs(pairs);
+                .with("topic", topic)
+                .with("filter", filter);
     }
 }

@@ -12,6 +12,7 @@ import static io.ngrid.shell.Formats.orDash;
 import static io.ngrid.shell.Formats.rate;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.settings.Setting;
@@ -111,6 +112,10 @@ final class QueueTables {
         table.row("Waiters here", queue.waiters());
         if (settings.dedupWindow() != null) {
             table.row("Deduplication window", Formats.ttl(settings.dedupWindow()));
+        }
+        if (settings.topic() != null) {
+            table.row("Topic", settings.topic());
+            table.row("Filter", Objects.requireNonNullElse(settings.filter(), HeaderFilter.ALL));
         }
         // The rows above cover the settings that have an option.
         QueueSettings optional = Settings.QUEUE.defaults(queue.name()).with(settings);

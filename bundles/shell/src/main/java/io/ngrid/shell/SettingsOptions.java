@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a create or set command, as configuration keys and values. */
+/** The options of a create, set or offer command, as keys and values. */
 final class SettingsOptions {
     static final String SETTING = "--setting";
     static final String SETTING_HELP =
@@ -32,13 +32,18 @@ final class SettingsOptions {
 
     /** Adds the values of {@link #SETTING}. */
     SettingsOptions withPairs(@Nullable List<String> pairs) {
+        return withPairs(SETTING, "", pairs);
+    }
+
+    /** Adds the values of a repeated option, each with a prefix before its key. */
+    SettingsOptions withPairs(String option, String prefix, @Nullable List<String> pairs) {
         for (String pair : Objects.requireNonNullElse(pairs, List.<String>of())) {
             String[] parts = pair.split("=", 2);
             if (parts.length < 2) {
                 throw new IllegalArgumentException(
-                        SETTING + " " + Printable.value(pair) + " is not allowed; allowed: KEY=VALUE");
+                        option + " " + Printable.value(pair) + " is not allowed; allowed: KEY=VALUE");
             }
-            add(parts[0].strip(), parts[1].strip(), SETTING + " " + parts[0].strip());
+            add(prefix + parts[0].strip(), parts[1].strip(), option + " " + parts[0].strip());
         }
         return this;
     }

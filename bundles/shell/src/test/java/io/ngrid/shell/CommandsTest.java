@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.SettingException;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
@@ -342,6 +344,54 @@ class CommandsTest {
                 .hasMessage("--element-ttl soon is not allowed; allowed: 1h");
         assertThatThrownBy(() -> run(new QueueSetCommand(), "queue", ORDERS, "pairs", List.of("element.ttl=soon")))
                 .hasMessage("--setting element.ttl soon is not allowed; allowed: 1h");
+    }
+
+    @Test
+    void passesTheOptionsOfAnOffer() {
+        results.put("offer", OfferResult.Status.DUPLICATE);
+        assertThat(run(
+                        new QueueOfferCommand(),
+                        "queue",
+                        ORDERS,
+                        "text",
+                        "a",
+                        "priority",
+                        "9",
+                        "dedupKey",
+                        "k",
+                        "headers",
+                        List.of("region=e=u")))
+                .isEqualTo("duplicate");
+        assertThat(calls).containsExactly(" offer[orders, a, {priority=9, dedup.key=k, header.region=e=u}]");
+        assertThatThrownBy(() ->
+                        run(new TopicPublishCommand(), "topic", ORDERS, "text", "a", "headers", List.of("region")))
+                .hasMessage("--header region is not allowed; allowed: KEY=VALUE");
+    }
+
+    @Test
+    void topicInfoListsSubscriptionsWithEscapedFilters() {
+        QueueSummary full = new QueueSummary(
+                "orders.eu", "", "string", false, 7, 1, 2, 0, 10, 0, 0, 0, 4, 0, ORDERS, "a=\u001b[2J", 3, -1);
+        results.put("summary", new TopicSummary(ORDERS, "string", 13, 0, List.of(full), List.of("orders.eu")));
+        results.put("settings", Map.of("codec", "string"));
+        assertThat(run(new TopicInfoCommand(), "topic", ORDERS))
+                .containsPattern("Full +\\| orders.eu")
+                .containsPattern("orders.eu +\\| a=\\S+ +\\| 10 +\\| 0 +\\| 3 ")
+                .doesNotContain("\u001b");
+    }
+
+    @Test
+    void showsPriorityAndTimeToLiveOnlyIfAnElementHasThem() {
+        Content content = new Content(Content.Format.TEXT, "a", 1, false, "");
+        ElementView plain = new ElementView(1, ElementState.READY, 0, 0, -1, "", "", content);
+        ElementView urgent = new ElementView(2, ElementState.READY, 0, 0, -1, "", "", content, "", Map.of(), 9, 60_000);
+        width = 200;
+        results.put("elements", new QueueOperations.Page(List.of(plain), -1));
+        assertThat(run(new ElementListCommand(), "queue", ORDERS)).doesNotContain("Priority", "TTL");
+        results.put("elements", new QueueOperations.Page(List.of(plain, urgent), -1));
+        assertThat(run(new ElementListCommand(), "queue", ORDERS)).contains("Priority", "TTL", "1m");
+        results.put("element", urgent);
+        assertThat(run(new ElementGetCommand(), "queue", ORDERS)).contains("Priority", "Time to live");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
+import io.ngrid.management.TopicMXBean;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -22,8 +23,13 @@ import org.junit.jupiter.api.Test;
 
 /** docs/jmx.md lists exactly the MBean operations of the product, with their parameters and roles. */
 class JmxPageTest {
-    private static final List<Class<?>> MBEANS =
-            List.of(ClusterMXBean.class, NodeMXBean.class, PeerMXBean.class, QueueMXBean.class, MapMXBean.class);
+    private static final List<Class<?>> MBEANS = List.of(
+            ClusterMXBean.class,
+            NodeMXBean.class,
+            PeerMXBean.class,
+            QueueMXBean.class,
+            TopicMXBean.class,
+            MapMXBean.class);
     private static final Pattern OPERATION_ROW = Pattern.compile("(?m)^\\| (`\\w+\\.\\w+\\(.*?) \\| (\\w+) \\|");
     private static final Pattern OPERATION = Pattern.compile("`(\\w+\\.\\w+\\(.*?\\))`");
 

@@ -14,6 +14,8 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeView;
@@ -35,7 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** A real node with the queues {@code q} and {@code paused}, the map {@code m} and the lock {@code held}. It reports what a call has changed. */
+/** A real node with the queues {@code q} and {@code paused}, a temporary queue, the topic {@code t} with the subscription {@code t.s}, the map {@code m} and the lock {@code held}. It reports what a call has changed. */
 final class ManagedNode implements AutoCloseable {
     enum Effect {
         CONTENT,
@@ -63,6 +65,7 @@ final class ManagedNode implements AutoCloseable {
     private final Path directory;
     private final List<Long> sequences = new ArrayList<>();
     private HeldLock held;
+    private final List<TemporaryQueue<String>> temporary = new ArrayList<>();
     private State before;
 
     ManagedNode(Path directory) throws IOException, InterruptedException {
@@ -99,6 +102,7 @@ final class ManagedNode implements AutoCloseable {
                 .replace("DEAD", "" + sequences.get(0))
                 .replace("READY", "" + sequences.get(1))
                 .replace("DELAYED", "" + sequences.get(2))
+                .replace("TEMPORARY", temporary.get(0).queue().name())
                 .replace("DIR", directory.toString());
     }
 
@@ -130,9 +134,15 @@ final class ManagedNode implements AutoCloseable {
         node.queues().stream()
                 .filter(queue -> !queue.name().endsWith(".dlq"))
                 .forEach(queue -> node.deleteQueue(queue.name(), true));
+        node.topics().forEach(topic -> node.deleteTopic(topic.name(), true));
         node.maps().forEach(map -> node.deleteMap(map.name(), true));
         node.createQueue(QueueSettings.of("q", "string"));
         node.createQueue(QueueSettings.of("paused", "string"));
+        node.createTopic(TopicSettings.of("t", "string"));
+        node.createQueue(QueueSettings.of("t.s", "string").with(DeliverySettings.UNSET.withTopic("t")));
+        temporary.forEach(TemporaryQueue::close);
+        temporary.clear();
+        temporary.add(node.temporaryQueue(Codecs.string()));
         node.createMap(MapSettings.of("m", "string", "string"));
         DistributedQueue<String> queue = node.queue("q", Codecs.string());
         sequences.clear();
@@ -176,6 +186,8 @@ final class ManagedNode implements AutoCloseable {
                             Effect.PAUSE,
                             queue.admin().isPaused()));
         }
+        node.topics().forEach(topic -> objects.put("topic " + topic.name(), Map.of(Effect.SETTINGS, topic)));
+        view.status().temporaryQueues().forEach(each -> objects.put(each.queue().name(), Map.of()));
         for (MapSettings settings : node.maps()) {
             Map<String, String> content = new TreeMap<>(node.map(settings, Codecs.string(), Codecs.string()));
             objects.put("map " + settings.name(), Map.of(Effect.SETTINGS, settings, Effect.CONTENT, content));
@@ -196,6 +208,7 @@ final class ManagedNode implements AutoCloseable {
 
     @Override
     public void close() {
+        temporary.forEach(TemporaryQueue::close);
         held.close();
         view.node().close();
     }

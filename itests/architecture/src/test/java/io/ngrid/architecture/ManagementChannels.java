@@ -90,7 +90,8 @@ final class ManagementChannels implements AutoCloseable {
             }
             return null;
         }));
-        await().until(() -> beans.keySet().containsAll(List.of("Node", "Cluster", "Queue", "Queue(paused)", "Map")));
+        await().until(() ->
+                beans.keySet().containsAll(List.of("Node", "Cluster", "Queue", "Queue(paused)", "Topic", "Map")));
         try (Stream<Path> sources = Files.list(Path.of("../../bundles/shell/src/main/java/io/ngrid/shell"))) {
             for (Path source : sources.filter(file -> file.toString().endsWith("Command.java"))
                     .toList()) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Authenticates, authorizes and runs the requests under {@code /ngrid/api/}. */
 public final class Api {
-    static final List<Route> ROUTES = Stream.of(MonitoringRoutes.ALL, QueueRoutes.ALL, MapRoutes.ALL, ClusterRoutes.ALL)
+    static final List<Route> ROUTES = Stream.of(
+                    MonitoringRoutes.ALL, QueueRoutes.ALL, TopicRoutes.ALL, MapRoutes.ALL, ClusterRoutes.ALL)
             .flatMap(List::stream)
             .toList();
 
@@ -106,7 +107,7 @@ public final class Api {
     private Response run(Route route, User user, Request request) {
         Management node = node();
         Parameters parameters = Parameters.of(request, MAX_BODY_BYTES, node::json);
-        if (!route.parameters().contains(Route.SETTINGS)) {
+        if (!route.parameters().contains(Route.SETTINGS) && !route.parameters().contains(Route.OPTIONS)) {
             parameters.allowOnly(route.parameters());
         }
         try {

@@ -6,6 +6,7 @@ import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.view.Actor;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -18,6 +19,10 @@ record Call(Management management, Actor actor, Parameters parameters) {
 
     QueueOperations queues() {
         return management.queues(actor);
+    }
+
+    TopicOperations topics() {
+        return management.topics(actor);
     }
 
     MapOperations maps() {
@@ -34,6 +39,10 @@ record Call(Management management, Actor actor, Parameters parameters) {
 
     String queue() {
         return text("queue");
+    }
+
+    String topic() {
+        return text("topic");
     }
 
     String map() {

@@ -9,6 +9,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.HttpException;
 import io.ngrid.spi.admin.NotFoundException;
@@ -35,6 +36,9 @@ final class Failures {
                 || e instanceof CodecException
                 || e instanceof IllegalArgumentException) {
             return Failure.INVALID.exception(message);
+        }
+        if (e instanceof SubscriptionFullException) { // like a full queue, and no fault of the cluster
+            return Failure.REJECTED.exception(message);
         }
         if (e instanceof NoQuorumException
                 || e instanceof NodeClosedException

@@ -3,6 +3,7 @@ package io.ngrid.console.api;
 import io.ngrid.console.http.Parameters;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Filters, sorts and pages queues, maps or locks.
+ * Filters, sorts and pages queues, topics, maps or locks.
  *
  * @param member the name of the list in the result
  * @param orders the values of the parameter {@code sort}
@@ -32,6 +33,14 @@ record Listing<T>(String member, Function<T, String> name, Map<String, Comparato
                     "oldestMillis", Comparator.comparingLong(QueueSummary::oldestMillis),
                     "consumers", Comparator.comparingInt(QueueSummary::consumers),
                     "handlingP99Micros", Comparator.comparingLong(QueueSummary::handlingP99Micros)));
+
+    static final Listing<TopicSummary> TOPICS = new Listing<>(
+            "topics",
+            TopicSummary::name,
+            Map.of(
+                    "name", Comparator.comparing(TopicSummary::name),
+                    "published", Comparator.comparingLong(TopicSummary::published),
+                    "publishedPerSecond", Comparator.comparingDouble(TopicSummary::publishedPerSecond)));
 
     static final Listing<MapSummary> MAPS = new Listing<>(
             "maps",

@@ -2,6 +2,7 @@ package io.ngrid.console.api;
 
 import static io.ngrid.console.api.Route.monitor;
 
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.console.http.Failure;
 import io.ngrid.spi.admin.Finding;
@@ -10,12 +11,15 @@ import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.Sample;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.ConsumerReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The routes that answer from the node's memory, also without a quorum. */
@@ -30,9 +34,14 @@ final class MonitoringRoutes {
                             call.monitoring().nodes())),
             monitor(
                     "queues",
-                    List.of("filter", "sort", "order", "offset", "limit", "deadLetterQueues"),
+                    List.of("filter", "sort", "order", "offset", "limit", "deadLetterQueues", "temporary"),
                     MonitoringRoutes::queues),
             monitor("queue", List.of("queue"), MonitoringRoutes::queue),
+            monitor(
+                    "topics",
+                    List.of("filter", "sort", "order", "offset", "limit"),
+                    call -> Listing.TOPICS.page(call, call.monitoring().topics().stream())),
+            monitor("topic", List.of("topic"), MonitoringRoutes::topic),
             monitor(
                     "consumers",
                     List.of(),
@@ -49,7 +58,13 @@ final class MonitoringRoutes {
             monitor(
                     "settings",
                     List.of(),
-                    call -> Map.of("queue", SettingField.of(Settings.QUEUE), "map", SettingField.of(Settings.MAP))),
+                    call -> Map.of(
+                            "queue",
+                            SettingField.of(Settings.QUEUE),
+                            "topic",
+                            SettingField.of(Settings.TOPIC),
+                            "map",
+                            SettingField.of(Settings.MAP))),
             monitor(
                     "locks",
                     List.of("filter", "sort", "order", "offset", "limit"),
@@ -62,21 +77,27 @@ final class MonitoringRoutes {
     private record QueueDetail(
             QueueSummary queue, List<ConsumerReport> consumers, List<Sample> history, List<Finding> findings) {}
 
+    private record TopicDetail(TopicSummary topic, List<Finding> findings) {}
+
     private MonitoringRoutes() {}
 
     private static Object queues(Call call) {
         boolean all = call.parameters().flag("deadLetterQueues");
         return Listing.QUEUES.page(
                 call,
-                call.monitoring().queues().stream()
+                queues(call.monitoring(), call.parameters().flag("temporary")).stream()
                         .filter(queue -> all || queue.source().isEmpty()));
+    }
+
+    private static List<QueueSummary> queues(Monitoring monitoring, boolean temporary) {
+        return temporary ? monitoring.temporaryQueues() : monitoring.queues();
     }
 
     private static Object queue(Call call) {
         Monitoring monitoring = call.monitoring();
         String name = call.queue();
         return new QueueDetail(
-                find("queue", name, monitoring.queues(), QueueSummary::name),
+                find("queue", name, queues(monitoring, Names.isTemporary(name)), QueueSummary::name),
                 monitoring.consumers().stream()
                         .filter(consumer -> consumer.queue().equals(name))
                         .toList(),
@@ -84,6 +105,20 @@ final class MonitoringRoutes {
                 monitoring.findings().stream()
                         .filter(finding -> finding.subject() == Finding.Subject.QUEUE
                                 && finding.name().equals(name))
+                        .toList());
+    }
+
+    /** Includes the findings about its subscriptions. */
+    private static Object topic(Call call) {
+        TopicSummary topic = find("topic", call.topic(), call.monitoring().topics(), TopicSummary::name);
+        Set<String> queues =
+                topic.subscriptions().stream().map(QueueSummary::name).collect(Collectors.toSet());
+        return new TopicDetail(
+                topic,
+                call.monitoring().findings().stream()
+                        .filter(finding -> finding.subject() == Finding.Subject.TOPIC
+                                ? finding.name().equals(topic.name())
+                                : finding.subject() == Finding.Subject.QUEUE && queues.contains(finding.name()))
                         .toList());
     }
 

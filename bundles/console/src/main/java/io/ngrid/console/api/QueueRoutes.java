@@ -1,5 +1,6 @@
 package io.ngrid.console.api;
 
+import static io.ngrid.console.api.Route.OPTIONS;
 import static io.ngrid.console.api.Route.SETTINGS;
 import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.read;
@@ -49,7 +50,7 @@ final class QueueRoutes {
                     MANAGER,
                     ELEMENT,
                     call -> result(call.queues().deleteElement(call.queue(), call.sequence()))),
-            change("queue/offer", MANAGER, List.of("queue", "text"), QueueRoutes::offer),
+            change("queue/offer", MANAGER, List.of("queue", "text", OPTIONS), QueueRoutes::offer),
             change("queue/pause", MANAGER, QUEUE, call -> result(call.queues().pause(call.queue()))),
             change("queue/resume", MANAGER, QUEUE, call -> result(call.queues().resume(call.queue()))),
             change("queue/purge", MANAGER, QUEUE, QueueRoutes::purge),
@@ -83,11 +84,14 @@ final class QueueRoutes {
     }
 
     private static Object offer(Call call) {
-        if (!call.queues().offer(call.queue(), call.text("text"))) {
-            throw Failure.REJECTED.exception(
-                    "queue " + call.queue() + " is full; consume elements or raise its capacity");
-        }
-        return result("offered");
+        Map<String, String> options = call.parameters().except("queue", "text");
+        return switch (call.queues().offer(call.queue(), call.text("text"), options)) {
+            case ADDED -> result("offered");
+            case DUPLICATE -> result("duplicate");
+            case FULL ->
+                throw Failure.REJECTED.exception(
+                        "queue " + call.queue() + " is full; consume elements or raise its capacity");
+        };
     }
 
     private static Object purge(Call call) {

@@ -17,6 +17,9 @@ record Route(
     /** Among the parameters, stands for any setting. The management service validates those. */
     static final String SETTINGS = "settings";
 
+    /** Like {@link #SETTINGS}, for the options of an offer. */
+    static final String OPTIONS = "options";
+
     /** What a route does, which determines its concurrency limit and the outcome of its failures. */
     enum Kind {
         MONITOR,

@@ -5,9 +5,9 @@ import io.ngrid.spi.settings.SettingsTable;
 import java.util.List;
 
 /**
- * Describes a setting of queues or maps, so that a client can build a form.
+ * Describes a setting of queues, topics or maps, so that a client can build a form.
  *
- * @param defaultValue the value of a queue or map for which nothing is specified
+ * @param defaultValue the value of one for which nothing is specified
  * @param open whether values other than the choices are valid
  */
 record SettingField(String key, String description, String defaultValue, List<String> choices, boolean open) {

@@ -147,10 +147,10 @@ public final class Parameters {
         return chosen;
     }
 
-    /** Returns all parameters but one. */
-    public Map<String, String> except(String name) {
+    /** Returns all parameters but the given ones. */
+    public Map<String, String> except(String... names) {
         Map<String, String> others = new LinkedHashMap<>(values);
-        others.remove(name);
+        List.of(names).forEach(others::remove);
         return others;
     }
 

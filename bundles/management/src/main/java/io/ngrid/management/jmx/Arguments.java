@@ -1,6 +1,7 @@
 package io.ngrid.management.jmx;
 
 import io.ngrid.api.ElementState;
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -18,6 +19,15 @@ final class Arguments {
 
     /** Reads {@code key=value} pairs separated by semicolons or line breaks. Class lists contain commas. */
     static Map<String, String> settings(String text) {
+        return pairs("setting", text);
+    }
+
+    /** Reads the options of an offer, which have the syntax of settings. */
+    static Map<String, String> options(String text) {
+        return pairs("option", text);
+    }
+
+    private static Map<String, String> pairs(String kind, String text) {
         Map<String, String> settings = new LinkedHashMap<>();
         for (String pair : text.split("[;\\r\\n]", -1)) {
             if (pair.isBlank()) {
@@ -25,11 +35,11 @@ final class Arguments {
             }
             int equals = pair.indexOf('=');
             if (equals < 0) {
-                throw invalid("settings", pair.strip(), "key=value pairs separated by semicolons, or nothing");
+                throw invalid(kind + "s", pair.strip(), "key=value pairs separated by semicolons, or nothing");
             }
             String key = pair.substring(0, equals).strip();
             if (settings.put(key, pair.substring(equals + 1).strip()) != null) {
-                throw new IllegalArgumentException("the setting " + Printable.value(key) + " is given twice");
+                throw new IllegalArgumentException("the " + kind + " " + Printable.value(key) + " is given twice");
             }
         }
         return settings;
@@ -41,6 +51,14 @@ final class Arguments {
         } catch (IllegalArgumentException e) {
             throw invalid("state", text, "ready, delayed, in-flight or dead");
         }
+    }
+
+    /** Other queues have their own MBeans, to which other roles may apply. */
+    static String temporaryQueue(String name) {
+        if (!Names.isTemporary(name.strip())) {
+            throw invalid("name", name, "that of a temporary queue, which starts with temporary:");
+        }
+        return name.strip();
     }
 
     static boolean append(String ifNotEmpty) {

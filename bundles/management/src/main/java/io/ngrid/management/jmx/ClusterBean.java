@@ -1,5 +1,6 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.api.ElementState;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConsumerInfo;
 import io.ngrid.management.EventInfo;
@@ -101,6 +102,16 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     }
 
     @Override
+    public List<String> getTopics() {
+        return monitoring.topics().stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<String> getTemporaryQueues() {
+        return monitoring.temporaryQueues().stream().map(Lines::of).toList();
+    }
+
+    @Override
     public List<String> getConsumers() {
         return monitoring.consumers().stream().map(Lines::of).toList();
     }
@@ -147,6 +158,22 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     @Override
     public String createQueue(String name, String settings) {
         return operation(() -> management.queues(Caller.actor()).create(name, Arguments.settings(settings)));
+    }
+
+    @Override
+    public String createTopic(String name, String settings) {
+        return operation(() -> management.topics(Caller.actor()).create(name, Arguments.settings(settings)));
+    }
+
+    @Override
+    public String showTemporaryQueue(String name, long fromSequence) {
+        return operation(() -> QueueBean.page(
+                management.queues(Caller.actor()), Arguments.temporaryQueue(name), ElementState.READY, fromSequence));
+    }
+
+    @Override
+    public void deleteTemporaryQueue(String name) {
+        voidOperation(() -> management.queues(Caller.actor()).delete(Arguments.temporaryQueue(name), true));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
@@ -63,12 +64,30 @@ final class Lines {
         addCount(line, queue.delayed(), "delayed");
         addCount(line, queue.inFlight(), "in flight");
         addCount(line, queue.dead(), "dead");
-        line.add(queue.consumers() == 0 ? "no consumer" : count(queue.consumers(), "consumer"));
+        line.add(
+                queue.temporary()
+                        ? "lease ends in " + duration(queue.remainingMillis())
+                        : queue.consumers() == 0 ? "no consumer" : count(queue.consumers(), "consumer"));
         line.add(String.format(
                 Locale.ROOT, "in %,.1f/s, out %,.1f/s", queue.offeredPerSecond(), queue.takenPerSecond()));
         if (queue.oldestMillis() > 0) {
             line.add("oldest " + duration(queue.oldestMillis()));
         }
+        if (!queue.topic().isEmpty()) {
+            addCount(line, queue.dropped(), "dropped");
+            line.add("topic " + queue.topic() + (queue.filter().isEmpty() ? "" : " with " + queue.filter()));
+        }
+        return Printable.of(line);
+    }
+
+    static String of(TopicSummary topic) {
+        StringJoiner line = new StringJoiner("; ", topic.name() + ": ", "");
+        if (!topic.fullSubscriptions().isEmpty()) {
+            line.add("FULL: " + String.join(", ", topic.fullSubscriptions()));
+        }
+        line.add(String.format(Locale.ROOT, "%,d published, %,.1f/s", topic.published(), topic.publishedPerSecond()));
+        line.add(count(topic.durableSubscriptions().size(), "durable subscription"));
+        addCount(line, topic.temporaryCount(), "temporary");
         return line.toString();
     }
 
@@ -135,6 +154,13 @@ final class Lines {
         StringJoiner lines = new StringJoiner("\n");
         lines.add(facts(
                 element.attempts(), element.ageMillis(), element.remainingMillis(), element.node(), element.reason()));
+        if (element.hasPriority()) {
+            lines.add("priority: " + element.priority());
+        }
+        if (element.ttlMillis() >= 0) {
+            lines.add("time to live: "
+                    + (element.ttlMillis() < 1_000 ? element.ttlMillis() + " ms" : duration(element.ttlMillis())));
+        }
         if (!element.orderingKey().isEmpty()) {
             lines.add((element.waitsForKey() ? "waits for its key: " : "ordering key: ")
                     + Printable.of(element.orderingKey()));

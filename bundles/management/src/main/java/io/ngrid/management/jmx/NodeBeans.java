@@ -6,6 +6,7 @@ import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
+import io.ngrid.management.TopicMXBean;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.callback.TaskTimer;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues and maps. */
+/** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues, topics and maps. */
 final class NodeBeans implements AutoCloseable {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,13 +37,14 @@ final class NodeBeans implements AutoCloseable {
     private final Group clusterBean;
     private final Group peers;
     private final Group queues;
+    private final Group topics;
     private final Group maps;
     private final TaskTimer timer;
     private boolean closed;
 
     /**
      * @param few for the beans of the node, the cluster and the peers
-     * @param many for the beans of queues and maps
+     * @param many for the beans of queues, topics and maps
      */
     NodeBeans(Management management, Registry few, Registry many) {
         this.monitoring = management.monitoring();
@@ -66,6 +68,11 @@ final class NodeBeans implements AutoCloseable {
                 "io.ngrid:type=Queue" + node + ",name=",
                 QueueMXBean.class,
                 name -> new QueueBean(management, readings, name));
+        topics = new Group(
+                many,
+                "io.ngrid:type=Topic" + node + ",name=",
+                TopicMXBean.class,
+                name -> new TopicBean(management, readings, name));
         maps = new Group(
                 many,
                 "io.ngrid:type=Map" + node + ",name=",
@@ -88,6 +95,7 @@ final class NodeBeans implements AutoCloseable {
         notifications.update(status);
         peers.update(status.peers().stream().map(peer -> peer.node().value()).toList());
         queues.update(status.queues().stream().map(NodeStatus.QueueView::name).toList());
+        topics.update(status.topics().stream().map(NodeStatus.TopicView::name).toList());
         maps.update(status.maps().stream().map(NodeStatus.MapView::name).toList());
     }
 
@@ -125,7 +133,7 @@ final class NodeBeans implements AutoCloseable {
         timer.close();
         synchronized (this) {
             closed = true;
-            List.of(maps, queues, peers, clusterBean, nodeBean).forEach(group -> group.update(List.of()));
+            List.of(maps, topics, queues, peers, clusterBean, nodeBean).forEach(group -> group.update(List.of()));
         }
         listeners.close();
     }

@@ -133,7 +133,9 @@ final class OpenData {
                 content.truncated(),
                 content.note(),
                 plain(element.orderingKey()),
-                plain(element.headers()));
+                plain(element.headers()),
+                element.priority(),
+                element.ttlMillis());
     }
 
     static ElementPageInfo of(QueueOperations.Page page) {
@@ -151,7 +153,7 @@ final class OpenData {
     }
 
     /** Markup that already follows a space gets one too, so that different keys and header names stay different. */
-    private static String plain(String text) {
+    static String plain(String text) {
         return isMarkup(text.stripLeading()) ? " " + text : text;
     }
 

@@ -195,6 +195,22 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public String getTopic() {
+        return readings.queueSummary(name).topic();
+    }
+
+    @Override
+    public String getFilter() {
+        return OpenData.plain(readings.queueSummary(name).filter());
+    }
+
+    @Override
+    public String offerTextWith(String text, String options) {
+        return operation(
+                () -> queues().offer(name, text, Arguments.options(options)).name());
+    }
+
+    @Override
     public boolean offerText(String text) {
         return operation(() -> queues().offer(name, text));
     }
@@ -262,8 +278,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     @Override
     public String showElements(String state, long fromSequence) {
-        QueueOperations.Page page =
-                operation(() -> queues().elements(name, Arguments.state(state), fromSequence, PAGE));
+        return operation(() -> page(queues(), name, Arguments.state(state), fromSequence));
+    }
+
+    static String page(QueueOperations queues, String queue, ElementState state, long fromSequence) {
+        QueueOperations.Page page = queues.elements(queue, state, fromSequence, PAGE);
         return Dialog.page(page.elements().stream().map(Lines::of).toList(), page.next());
     }
 

@@ -3,6 +3,7 @@ package io.ngrid.management.jmx;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of queues and maps by name. They are indexed once per published status, so that reading every attribute
+ * The figures of queues, topics and maps by name. They are indexed once per published status, so that reading every attribute
  * of every bean takes linear time.
  */
 final class Readings {
@@ -20,6 +21,7 @@ final class Readings {
     private final Index<NodeStatus.QueueView> queues;
     private final Index<NodeStatus.MapView> maps;
     private final Index<QueueSummary> queueSummaries;
+    private final Index<TopicSummary> topics;
     private final Index<MapSummary> mapSummaries;
     private final Index<List<ConsumerReport>> consumers;
 
@@ -28,6 +30,7 @@ final class Readings {
         queues = new Index<>(status -> byName(status.queues(), NodeStatus.QueueView::name));
         maps = new Index<>(status -> byName(status.maps(), NodeStatus.MapView::name));
         queueSummaries = new Index<>(status -> byName(monitoring.queues(), QueueSummary::name));
+        topics = new Index<>(status -> byName(monitoring.topics(), TopicSummary::name));
         mapSummaries = new Index<>(status -> byName(monitoring.maps(), MapSummary::name));
         consumers = new Index<>(
                 status -> monitoring.consumers().stream().collect(Collectors.groupingBy(ConsumerReport::queue)));
@@ -39,6 +42,10 @@ final class Readings {
 
     QueueSummary queueSummary(String name) {
         return queueSummaries.require("queue", name);
+    }
+
+    TopicSummary topic(String name) {
+        return topics.require("topic", name);
     }
 
     NodeStatus.MapView map(String name) {

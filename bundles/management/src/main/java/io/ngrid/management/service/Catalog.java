@@ -4,21 +4,43 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Looks up queues and maps by name, including those just created or changed on another node. */
+/** Looks up queues, topics and maps by name, including those just created or changed on another node. */
 record Catalog(NodeView view) {
     private static final int MAX_NAMES_IN_ERROR = 20;
 
     QueueSettings queue(String name) {
-        return find("queue", name, queues(), QueueSettings::name);
+        return Names.isTemporary(name) ? temporary(name) : find("queue", name, queues(), QueueSettings::name);
+    }
+
+    private QueueSettings temporary(String name) {
+        NodeStatus.QueueView queue = view.statusNow()
+                .queue(name)
+                .orElseThrow(() -> new NotFoundException("there is no queue " + Printable.value(name)
+                        + "; a temporary queue disappears when its owner closes it or stops"));
+        return new QueueSettings(
+                name, queue.codec(), queue.classes(), queue.capacity(), queue.fullPolicy(), queue.settings());
+    }
+
+    TopicSettings topic(String name) {
+        return find("topic", name, topics(), TopicSettings::name);
+    }
+
+    List<TopicSettings> topics() {
+        view.statusNow();
+        return view.managedNode().topics();
     }
 
     MapSettings map(String name) {
@@ -40,12 +62,16 @@ record Catalog(NodeView view) {
         return view.managedNode().queue(settings.withClasses(List.of()).with(DeliverySettings.UNSET), Codecs.bytes());
     }
 
+    DistributedTopic<byte[]> open(TopicSettings settings) {
+        return view.managedNode().topic(TopicSettings.of(settings.name(), settings.codec()), Codecs.bytes());
+    }
+
     DistributedMap<byte[], byte[]> open(MapSettings settings) {
         MapSettings codecs = MapSettings.of(settings.name(), settings.keyCodec(), settings.valueCodec());
         return view.managedNode().map(codecs, Codecs.bytes(), Codecs.bytes());
     }
 
-    private static <S> S find(String kind, String name, List<S> all, Function<S, String> nameOf) {
+    static <S> S find(String kind, String name, List<S> all, Function<S, String> nameOf) {
         for (S settings : all) {
             if (nameOf.apply(settings).equals(name)) {
                 return settings;

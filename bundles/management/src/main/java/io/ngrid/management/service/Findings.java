@@ -11,7 +11,9 @@ import io.ngrid.spi.view.OverdueSingleton;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Determines what needs an operator's attention. The conditions are listed in docs/monitoring.md. */
 final class Findings {
@@ -44,13 +46,16 @@ final class Findings {
                     reason,
                     "Correct the file before the node restarts."));
         }
-        found.addAll(ResourceFindings.of(status.node().value(), status.applied().queueResources()));
+        found.addAll(ResourceFindings.of(status.node().value(), status.applied().queueResources(), queues));
+        Set<String> full = subscriptions(status, queues, found);
         // Without a leader nothing can be consumed, and a node without a report may have consumers.
         boolean consumersKnown = status.leader() != null
                 && nodes.stream()
                         .allMatch(node ->
                                 node.reportAgeMillis() >= 0 || node.state().equals(Summaries.UNREACHABLE));
-        queues.stream().filter(queue -> queue.source().isEmpty()).forEach(queue -> queue(queue, consumersKnown, found));
+        queues.stream()
+                .filter(queue -> queue.source().isEmpty())
+                .forEach(queue -> queue(queue, consumersKnown, full.contains(queue.name()), found));
         found.sort(Comparator.comparing(Finding::severity));
         if (found.size() > MAX) {
             int omitted = found.size() - (MAX - 1);
@@ -111,7 +116,40 @@ final class Findings {
         }
     }
 
-    private static void queue(QueueSummary queue, boolean consumersKnown, List<Finding> found) {
+    /** Returns the subscriptions that it has reported as full. */
+    private static Set<String> subscriptions(NodeStatus status, List<QueueSummary> queues, List<Finding> found) {
+        Set<String> topics = new HashSet<>();
+        Set<String> full = new HashSet<>();
+        for (NodeStatus.TopicView topic : status.topics()) {
+            topics.add(topic.name());
+            full.addAll(topic.fullSubscriptions());
+        }
+        for (QueueSummary queue : queues) {
+            if (full.contains(queue.name())) {
+                found.add(new Finding(
+                        Severity.CRITICAL,
+                        "subscription-full",
+                        Subject.QUEUE,
+                        queue.name(),
+                        "Subscription " + queue.name() + " is full with " + Units.count(queue.size(), "element")
+                                + ", so topic " + queue.topic()
+                                + " refuses the publications that match it, for all subscriptions.",
+                        "Consume, purge or delete it, or raise its "
+                                + (queue.size() == queue.capacity() ? "capacity" : "capacity.bytes")
+                                + ". With full.policy = drop-oldest, it drops ready elements instead."));
+            } else if (!queue.topic().isEmpty() && !topics.contains(queue.topic())) {
+                found.add(warning(
+                        "no-topic",
+                        queue.name(),
+                        "subscribes to topic " + queue.topic() + ", which does not exist.",
+                        "Create the topic or start its publisher, or correct the queue's setting topic."));
+            }
+        }
+        return full;
+    }
+
+    private static void queue(QueueSummary queue, boolean consumersKnown, boolean reportedFull, List<Finding> found) {
+        String topic = queue.topic();
         String name = queue.name();
         String backlog = Units.count(queue.ready(), "ready element");
         String oldest = "; the oldest was offered " + Units.rounded(queue.oldestMillis()) + " ago.";
@@ -127,7 +165,10 @@ final class Findings {
                     "no-consumer",
                     name,
                     "has no consumer and " + backlog + oldest,
-                    "Start the bundle that consumes it, or delete the queue if it is no longer needed."));
+                    "Start the bundle that consumes it, or delete the queue if it is no longer needed."
+                            + (topic.isEmpty()
+                                    ? ""
+                                    : " Until then, it keeps every matching publication of topic " + topic + ".")));
         } else if (idle && queue.oldestMillis() >= STALLED_MILLIS) {
             found.add(warning(
                     "stalled",
@@ -142,13 +183,15 @@ final class Findings {
                     "has " + Units.count(queue.dead(), "dead letter") + ".",
                     "Read the reasons and fix the cause; then retry or delete them."));
         }
-        long size = queue.ready() + queue.delayed() + queue.inFlight();
-        if (queue.capacity() > 0 && size >= NEARLY_FULL * queue.capacity()) {
+        long size = queue.size();
+        if (!reportedFull && queue.capacity() > 0 && size >= NEARLY_FULL * queue.capacity()) {
             found.add(warning(
                     "queue-full",
                     name,
                     "holds " + size + " of at most " + Units.count(queue.capacity(), "element") + ".",
-                    "Add consumers or raise its capacity. A full queue rejects offers or drops its oldest elements."));
+                    "Add consumers or raise its capacity. A full queue rejects "
+                            + (topic.isEmpty() ? "offers" : "the publications of topic " + topic)
+                            + " or drops its oldest elements."));
         }
     }
 

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Json;
@@ -38,6 +39,7 @@ final class JacksonJson implements Json {
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .addModule(new SimpleModule()
                         .addSerializer(NodeId.class, ToStringSerializer.instance)
+                        .addSerializer(HeaderFilter.class, ToStringSerializer.instance)
                         .addSerializer(Path.class, ToStringSerializer.instance)
                         .addSerializer(Duration.class, new JsonSerializer<>() {
                             @Override

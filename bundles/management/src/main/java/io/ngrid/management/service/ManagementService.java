@@ -6,6 +6,7 @@ import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
@@ -64,6 +65,11 @@ public final class ManagementService implements Management, AutoCloseable {
     @Override
     public QueueOperations queues(Actor actor) {
         return new QueueService(view, new Audit(view::audit, actor));
+    }
+
+    @Override
+    public TopicOperations topics(Actor actor) {
+        return new TopicService(view, new Audit(view::audit, actor));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.Sample;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.HealthCheck;
@@ -116,6 +117,17 @@ final class NodeMonitoring implements Monitoring {
     public List<QueueSummary> queues() {
         NodeStatus status = status();
         return Summaries.queues(status, Summaries.consumers(status, view.reports()));
+    }
+
+    @Override
+    public List<QueueSummary> temporaryQueues() {
+        return Summaries.temporaryQueues(status());
+    }
+
+    @Override
+    public List<TopicSummary> topics() {
+        NodeStatus status = status();
+        return Summaries.topics(status, Summaries.consumers(status, view.reports()));
     }
 
     @Override

@@ -6,6 +6,9 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.admin.ElementView;
@@ -38,9 +41,9 @@ final class QueueService implements QueueOperations {
     public Map<String, String> settings(String queue) {
         Map<String, String> text = SettingsText.of(QUEUE, catalog.queue(queue));
         // The stored setting is empty if the dead-letter queue has its default name.
-        view.status().queues().stream()
-                .filter(each -> each.name().equals(queue))
-                .forEach(each -> text.put("dead.letters", each.deliveries().deadLetters()));
+        view.status()
+                .queue(queue)
+                .ifPresent(each -> text.put("dead.letters", each.deliveries().deadLetters()));
         return text;
     }
 
@@ -51,16 +54,18 @@ final class QueueService implements QueueOperations {
 
     @Override
     public String create(String queue, Map<String, String> settings) {
-        return audit.run("queue-create", queue, () -> {
-            QueueSettings wanted = SettingsText.apply(QUEUE, settings, QUEUE.defaults(queue));
-            return lock.run(() -> {
-                if (catalog.queues().stream().anyMatch(each -> each.name().equals(queue))) {
-                    SettingsText.requireSame(QUEUE, settings(queue), wanted, settings);
-                    return "exists already";
-                }
-                view.managedNode().createQueue(wanted);
-                return "created";
-            });
+        return audit.run("queue-create", queue, () -> createUnaudited(queue, settings));
+    }
+
+    String createUnaudited(String queue, Map<String, String> settings) {
+        QueueSettings wanted = SettingsText.apply(QUEUE, settings, QUEUE.defaults(Names.check("queue", queue)));
+        return lock.run(() -> {
+            if (catalog.queues().stream().anyMatch(each -> each.name().equals(queue))) {
+                SettingsText.requireSame(QUEUE, settings(queue), wanted, settings);
+                return "exists already";
+            }
+            view.managedNode().createQueue(wanted);
+            return "created";
         });
     }
 
@@ -95,8 +100,7 @@ final class QueueService implements QueueOperations {
     public void purge(String queue) {
         audit.run("queue-purge", queue, () -> {
             DistributedQueue<byte[]> handle = open(queue);
-            long size = view.status().queues().stream()
-                    .filter(each -> each.name().equals(queue))
+            long size = view.status().queue(queue).stream()
                     .mapToLong(each -> each.size()
                             + each.deliveries().inFlight()
                             + each.deliveries().delayed())
@@ -111,7 +115,7 @@ final class QueueService implements QueueOperations {
         return audit.run(
                 "queue-redrive",
                 queue,
-                () -> open(queue).redrive(max),
+                () -> isTemporary(queue) ? 0 : open(queue).redrive(max),
                 count -> "requeued " + Units.count(count, "dead letter"));
     }
 
@@ -133,12 +137,29 @@ final class QueueService implements QueueOperations {
 
     @Override
     public boolean offer(String queue, String text) {
+        return offer(queue, text, Map.of()) == OfferResult.Status.ADDED;
+    }
+
+    @Override
+    public OfferResult.Status offer(String queue, String text, Map<String, String> options) {
         QueueSettings settings = catalog.queue(queue);
+        OfferOptions parsed = OptionsText.parse(options);
         return audit.run(
                 "queue-offer",
                 queue,
-                () -> catalog.open(settings).offer(Contents.encode("queue " + queue, settings.codec(), text)),
-                added -> added ? "offered" : "not offered: the queue is full");
+                () -> {
+                    byte[] body = Contents.encode("queue " + queue, settings.codec(), text);
+                    DistributedQueue<byte[]> handle = catalog.open(settings);
+                    if (options.isEmpty()) { // works at every feature level
+                        return handle.offer(body) ? OfferResult.Status.ADDED : OfferResult.Status.FULL;
+                    }
+                    return handle.offer(body, parsed).status();
+                },
+                status -> switch (status) {
+                    case ADDED -> "offered";
+                    case DUPLICATE -> "not offered: a duplicate";
+                    case FULL -> "not offered: the queue is full";
+                });
     }
 
     @Override
@@ -174,11 +195,14 @@ final class QueueService implements QueueOperations {
 
     @Override
     public List<DeadLetter> deadLetters(String queue, long fromSequence, int max) {
-        return open(queue).deadLetters(fromSequence, max);
+        return isTemporary(queue) ? List.of() : open(queue).deadLetters(fromSequence, max);
     }
 
     @Override
     public Page elements(String queue, ElementState state, long fromSequence, int max) {
+        if (state == ElementState.DEAD && isTemporary(queue)) {
+            return new Page(List.of(), -1);
+        }
         QueueSettings settings = catalog.queue(queue);
         ElementPage<byte[]> page = catalog.open(settings).admin().list(state, fromSequence, max);
         return new Page(
@@ -232,6 +256,15 @@ final class QueueService implements QueueOperations {
                         + open(queue).admin().move(sequence, target));
     }
 
+    /** A temporary queue has no dead letters. Fails if it no longer exists. */
+    private boolean isTemporary(String queue) {
+        if (!Names.isTemporary(queue)) {
+            return false;
+        }
+        catalog.queue(queue);
+        return true;
+    }
+
     private DistributedQueue<byte[]> open(String queue) {
         return catalog.open(catalog.queue(queue));
     }
@@ -248,7 +281,9 @@ final class QueueService implements QueueOperations {
                 element.reason().orElse(""),
                 Contents.show(queue.codec(), body, () -> view.describeElement(queue.name(), body), maxLength),
                 element.orderingKey().orElse(""),
-                element.headers());
+                element.headers(),
+                element.priority(),
+                element.timeToLive().map(Duration::toMillis).orElse(-1L));
     }
 
     private static String target(String queue, long sequence) {

@@ -3,6 +3,7 @@ package io.ngrid.management.service;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
+import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.QueueResources.Resource;
 import io.ngrid.spi.view.QueueResources.Usage;
@@ -18,7 +19,7 @@ final class ResourceFindings {
 
     private ResourceFindings() {}
 
-    static List<Finding> of(String node, QueueResources resources) {
+    static List<Finding> of(String node, QueueResources resources, List<QueueSummary> queues) {
         List<Finding> found = new ArrayList<>();
         if (!resources.problem().isEmpty()) {
             found.add(
@@ -34,40 +35,60 @@ final class ResourceFindings {
             resources.largest().stream()
                     .filter(usage -> usage.resource() == resource && usage.ratio() >= WARNING_RATIO)
                     .limit(MAX_QUEUES)
-                    .forEach(usage ->
-                            found.add(resource == Resource.MEMORY ? memory(usage, resources) : disk(usage, node)));
+                    .forEach(usage -> found.add(
+                            resource == Resource.MEMORY
+                                    ? memory(usage, resources, offers(usage, queues))
+                                    : disk(usage, node, offers(usage, queues))));
         }
         return found;
     }
 
-    private static Finding memory(Usage usage, QueueResources resources) {
+    /** What is rejected when a queue or topic reaches its share. */
+    private static String offers(Usage usage, List<QueueSummary> queues) {
+        if (usage.topic()) {
+            return "its publications with a deduplication key";
+        }
+        return queues.stream()
+                .filter(queue ->
+                        queue.name().equals(usage.queue()) && !queue.topic().isEmpty())
+                .map(queue -> "its offers and the matching publications of topic " + queue.topic())
+                .findAny()
+                .orElse("its offers");
+    }
+
+    private static Finding memory(Usage usage, QueueResources resources, String offers) {
+        String remedy = usage.topic()
+                ? "Shorten its dedup.window."
+                : "Depending on what it holds, consume or purge its elements, purge or redrive its dead letters, or shorten its dedup.window.";
         return warning(
                 "queue-memory",
                 usage,
                 "memory",
                 "the budget of " + Units.bytes(resources.budgetBytes()),
-                "Depending on what it holds, consume or purge its elements, purge or redrive its dead letters, or shorten its dedup.window. To raise the budget, raise"
+                remedy + " To raise the budget, raise"
                         + " the heap or queues.memory.max, first on " + resources.budgetNode()
-                        + ". When memory runs out, its offers are rejected, and then its receives.");
+                        + ". When memory runs out, " + offers + " are rejected"
+                        + (usage.topic() ? "." : ", and then its receives."));
     }
 
-    private static Finding disk(Usage usage, String node) {
+    private static Finding disk(Usage usage, String node, String offers) {
         return warning(
                 "queue-disk",
                 usage,
                 "the disk of " + node,
                 "the space that is available to them",
-                "Consume or purge its elements and dead letters, or free disk space. When the leader's space runs out, its offers are rejected.");
+                "Consume or purge its elements and dead letters, or free disk space. When the leader's space runs out, "
+                        + offers + " are rejected.");
     }
 
     private static Finding warning(String code, Usage usage, String resource, String limit, String advice) {
         return new Finding(
                 Severity.WARNING,
                 code,
-                Subject.QUEUE,
+                usage.topic() ? Subject.TOPIC : Subject.QUEUE,
                 usage.queue(),
-                "Queue " + usage.queue() + " takes " + Units.bytes(usage.bytes()) + " of " + resource
-                        + ", and all queues take " + (int) (100 * usage.ratio()) + " % of " + limit + ".",
+                (usage.topic() ? "Topic " : "Queue ") + usage.queue() + " takes " + Units.bytes(usage.bytes()) + " of "
+                        + resource + ", and all queues take " + (int) (100 * usage.ratio()) + " % of " + limit + ".",
                 advice);
     }
 }

@@ -2,7 +2,7 @@ package io.ngrid.management.service;
 
 import java.util.Map;
 
-/** The result of changing a queue's or map's settings. */
+/** The result of changing the settings of a queue, topic or map. */
 record SettingsChange(boolean changed, Map<String, String> before, Map<String, String> after) {
     /** For the caller. Scripts match this text. */
     String summary() {

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads and writes the settings of queues and maps as text, with the keys of their configuration files. */
+/** Reads and writes the settings of queues, topics and maps as text, with the keys of their configuration files. */
 final class SettingsText {
     private SettingsText() {}
 
@@ -40,7 +40,8 @@ final class SettingsText {
             if (text == null || (text.isEmpty() && setting.role() == Role.DEAD_LETTERS)) {
                 continue;
             }
-            Object value = setting.parse(text);
+            // A queue without a topic shows an empty one, so that value ends a subscription.
+            Object value = text.isEmpty() && setting.key().equals("topic") ? null : setting.parse(text);
             // Forms submit defaults too. Leaving a newer setting unset allows other changes below its feature level.
             if (setting.level() <= FeatureLevel.DELIVERIES || !Objects.equals(value, setting.effective(current))) {
                 next = setting.with(next, value);

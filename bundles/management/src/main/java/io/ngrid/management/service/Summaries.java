@@ -1,11 +1,13 @@
 package io.ngrid.management.service;
 
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.Latency;
@@ -18,10 +20,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Joins this node's status with the reports of all nodes. */
@@ -204,12 +208,43 @@ final class Summaries {
         status.queues().forEach(queue -> sources.put(queue.deliveries().deadLetters(), queue.name()));
         return status.queues().stream()
                 .map(queue -> queue(
-                        queue, sources.getOrDefault(queue.name(), ""), byQueue.getOrDefault(queue.name(), List.of())))
+                        queue,
+                        sources.getOrDefault(queue.name(), ""),
+                        byQueue.getOrDefault(queue.name(), List.of()),
+                        -1))
                 .sorted(Comparator.comparing(QueueSummary::name))
                 .toList();
     }
 
-    private static QueueSummary queue(NodeStatus.QueueView queue, String source, List<ConsumerReport> consumers) {
+    static List<QueueSummary> temporaryQueues(NodeStatus status) {
+        return status.temporaryQueues().stream()
+                .map(temporary -> queue(temporary.queue(), "", List.of(), temporary.remainingMillis()))
+                .sorted(Comparator.comparing(QueueSummary::name))
+                .toList();
+    }
+
+    static List<TopicSummary> topics(NodeStatus status, List<ConsumerReport> consumers) {
+        if (status.topics().isEmpty()) {
+            return List.of();
+        }
+        Map<String, List<QueueSummary>> byTopic = Stream.concat(
+                        queues(status, consumers).stream(), temporaryQueues(status).stream())
+                .collect(Collectors.groupingBy(QueueSummary::topic));
+        return status.topics().stream()
+                .map(topic -> new TopicSummary(
+                        topic.name(),
+                        topic.codec(),
+                        topic.published(),
+                        topic.publishedPerSecond(),
+                        byTopic.getOrDefault(topic.name(), List.of()),
+                        topic.fullSubscriptions()))
+                .sorted(Comparator.comparing(TopicSummary::name))
+                .toList();
+    }
+
+    private static QueueSummary queue(
+            NodeStatus.QueueView queue, String source, List<ConsumerReport> consumers, long remainingMillis) {
+        HeaderFilter filter = Objects.requireNonNullElse(queue.settings().filter(), HeaderFilter.ALL);
         NodeStatus.DeliveryView deliveries = queue.deliveries();
         return new QueueSummary(
                 queue.name(),
@@ -228,7 +263,11 @@ final class Summaries {
                 consumers.stream()
                         .mapToLong(consumer -> consumer.handling().p99Micros())
                         .max()
-                        .orElse(0));
+                        .orElse(0),
+                Objects.requireNonNullElse(queue.settings().topic(), ""),
+                filter.equals(HeaderFilter.ALL) ? "" : filter.toString(),
+                deliveries.dropped(),
+                remainingMillis);
     }
 
     static List<MapSummary> maps(NodeStatus status, List<MapSettings> settings) {

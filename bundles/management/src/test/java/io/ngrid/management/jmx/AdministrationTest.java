@@ -235,9 +235,12 @@ class AdministrationTest {
                         "findEvents",
                         "readEvents",
                         "showOverview",
+                        "showTemporaryQueue",
                         "breakLock",
                         "createMap",
                         "createQueue",
+                        "createTopic",
+                        "deleteTemporaryQueue",
                         "raiseTokens");
     }
 

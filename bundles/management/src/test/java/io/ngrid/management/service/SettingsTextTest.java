@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import java.time.Duration;
@@ -15,27 +16,19 @@ import org.junit.jupiter.api.Test;
 
 class SettingsTextTest {
     private static final QueueSettings PLAIN = QueueSettings.of("q", "string");
-    private static final Map<String, String> ALL = Map.of(
-            "codec",
-            "kryo",
-            "classes",
-            "a.B, a.C",
-            "capacity",
-            "5",
-            "capacity.bytes",
-            "2048",
-            "full.policy",
-            "drop-oldest",
-            "element.ttl",
-            "90m",
-            "max.deliveries",
-            "3",
-            "dead.letters",
-            "failed",
-            "order",
-            "strict",
-            "dedup.window",
-            "1h");
+    private static final Map<String, String> ALL = Map.ofEntries(
+            Map.entry("codec", "kryo"),
+            Map.entry("classes", "a.B, a.C"),
+            Map.entry("capacity", "5"),
+            Map.entry("capacity.bytes", "2048"),
+            Map.entry("full.policy", "drop-oldest"),
+            Map.entry("element.ttl", "90m"),
+            Map.entry("max.deliveries", "3"),
+            Map.entry("dead.letters", "failed"),
+            Map.entry("order", "strict"),
+            Map.entry("dedup.window", "1h"),
+            Map.entry("topic", "orders"),
+            Map.entry("filter", "region=eu|us"));
 
     @Test
     void readsWhatItWrites() {
@@ -61,7 +54,15 @@ class SettingsTextTest {
                         limited.classes(),
                         Long.MAX_VALUE,
                         FullPolicy.DROP_OLDEST,
-                        new DeliverySettings(3, null, null, true, "failed", Duration.ofHours(1))));
+                        new DeliverySettings(
+                                3,
+                                null,
+                                null,
+                                true,
+                                "failed",
+                                Duration.ofHours(1),
+                                "orders",
+                                HeaderFilter.parse("region=eu|us"))));
     }
 
     @Test

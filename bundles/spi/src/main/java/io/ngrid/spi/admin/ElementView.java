@@ -1,6 +1,7 @@
 package io.ngrid.spi.admin;
 
 import io.ngrid.api.ElementState;
+import io.ngrid.api.OfferOptions;
 import java.util.Map;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Map;
  * @param node the node that holds it or last held it; may be empty
  * @param reason why it became a dead letter; otherwise empty
  * @param orderingKey its ordering key, or empty
+ * @param ttlMillis the time to live with which it was offered; -1 if it has none
  */
 public record ElementView(
         long sequence,
@@ -22,7 +24,36 @@ public record ElementView(
         String reason,
         Content content,
         String orderingKey,
-        Map<String, String> headers) {
+        Map<String, String> headers,
+        int priority,
+        long ttlMillis) {
+    /** Creates the view of an element with the default priority and no time to live. */
+    public ElementView(
+            long sequence,
+            ElementState state,
+            int attempts,
+            long ageMillis,
+            long remainingMillis,
+            String node,
+            String reason,
+            Content content,
+            String orderingKey,
+            Map<String, String> headers) {
+        this(
+                sequence,
+                state,
+                attempts,
+                ageMillis,
+                remainingMillis,
+                node,
+                reason,
+                content,
+                orderingKey,
+                headers,
+                OfferOptions.DEFAULT_PRIORITY,
+                -1);
+    }
+
     /** Creates the view of an element without an ordering key or headers. */
     public ElementView(
             long sequence,
@@ -39,5 +70,10 @@ public record ElementView(
     /** Whether it waits for an earlier element with its ordering key, and therefore cannot be delivered now. */
     public boolean waitsForKey() {
         return state == ElementState.DELAYED && remainingMillis < 0 && !orderingKey.isEmpty();
+    }
+
+    /** Whether its priority differs from the default, and is therefore worth showing. */
+    public boolean hasPriority() {
+        return priority != OfferOptions.DEFAULT_PRIORITY;
     }
 }

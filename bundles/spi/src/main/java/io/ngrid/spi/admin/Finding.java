@@ -4,7 +4,7 @@ package io.ngrid.spi.admin;
  * A condition that needs an operator's attention.
  *
  * @param code a stable name for the condition, such as {@code no-consumer}
- * @param name the node, queue or map; empty for the cluster
+ * @param name the node, queue, map or topic; empty for the cluster
  * @param summary what is wrong, in one sentence
  * @param advice what to do
  */
@@ -19,6 +19,7 @@ public record Finding(Severity severity, String code, Subject subject, String na
         CLUSTER,
         NODE,
         QUEUE,
-        MAP
+        MAP,
+        TOPIC
     }
 }

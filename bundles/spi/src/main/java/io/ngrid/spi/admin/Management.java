@@ -14,6 +14,14 @@ public interface Management {
     ClusterOperations cluster(Actor actor);
     /** Operations on queues and their elements. */
     QueueOperations queues(Actor actor);
+    /**
+     * Operations on topics.
+     *
+     * @since 1.5
+     */
+    default TopicOperations topics(Actor actor) {
+        throw new UnsupportedOperationException("topics");
+    }
     /** Operations on maps. */
     MapOperations maps(Actor actor);
     /** The JSON form of the results. */

@@ -26,8 +26,24 @@ public interface Monitoring {
     List<Finding> findings();
     /** All known nodes, including this one, in order of ID. */
     List<NodeSummary> nodes();
-    /** All queues by name, including dead-letter queues. */
+    /** All queues by name, including dead-letter queues but not temporary ones. */
     List<QueueSummary> queues();
+    /**
+     * The temporary queues by name.
+     *
+     * @since 1.5
+     */
+    default List<QueueSummary> temporaryQueues() {
+        return List.of();
+    }
+    /**
+     * All topics by name.
+     *
+     * @since 1.5
+     */
+    default List<TopicSummary> topics() {
+        return List.of();
+    }
     /** All maps by name. */
     List<MapSummary> maps();
     /** The consumers on all connected nodes, by queue. */

@@ -2,6 +2,7 @@ package io.ngrid.spi.admin;
 
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations on queues. They reflect earlier changes made on any node.
+ * Operations on queues, which may be temporary. They reflect earlier changes made on any node.
  *
  * <p>Settings use the keys and value syntax of a queue's configuration file, without {@code name}; {@code none} clears an optional limit. Methods that change settings or single elements describe their result.
  */
@@ -44,13 +45,22 @@ public interface QueueOperations {
     String resume(String queue);
     /** Appends a text, and returns false if the queue is full. */
     boolean offer(String queue, String text);
+    /**
+     * Appends a text with options.
+     *
+     * @param options any of {@code priority}, {@code ttl}, {@code delay}, {@code dedup.key}, {@code ordering.key} and {@code header.NAME}
+     * @since 1.5
+     */
+    default OfferResult.Status offer(String queue, String text, Map<String, String> options) {
+        throw new UnsupportedOperationException("offer");
+    }
     /** Removes the head, and returns it as text or hexadecimal. */
     @Nullable
     String poll(String queue);
     /** Returns the head as text or hexadecimal. */
     @Nullable
     String peek(String queue);
-    /** Returns ready elements by position, as text or hexadecimal. */
+    /** Returns ready elements by their position in delivery order, as text or hexadecimal. */
     List<String> browse(String queue, long offset, int max);
     /** Lists up to 100 leases, those that expire first. Works below feature level 7. */
     List<HeldElement> held(String queue);

@@ -8,6 +8,10 @@ package io.ngrid.spi.admin;
  * @param oldestMillis the age of the oldest element; 0 if there is none
  * @param consumers the number of bundles, on all nodes, that consume from it
  * @param handlingP99Micros the highest 99th percentile of handling time among them
+ * @param topic the topic that it subscribes to, or empty
+ * @param filter the publications that enter it; empty if it has no filter
+ * @param dropped the elements that were purged, or dropped for newer ones
+ * @param remainingMillis the remaining lease of a temporary queue; -1 for other queues
  */
 public record QueueSummary(
         String name,
@@ -23,4 +27,55 @@ public record QueueSummary(
         double takenPerSecond,
         long oldestMillis,
         int consumers,
-        long handlingP99Micros) {}
+        long handlingP99Micros,
+        String topic,
+        String filter,
+        long dropped,
+        long remainingMillis) {
+    /** Creates the summary of a durable queue that is no subscription, and has dropped nothing. */
+    public QueueSummary(
+            String name,
+            String source,
+            String codec,
+            boolean paused,
+            long ready,
+            long delayed,
+            long inFlight,
+            long dead,
+            long capacity,
+            double offeredPerSecond,
+            double takenPerSecond,
+            long oldestMillis,
+            int consumers,
+            long handlingP99Micros) {
+        this(
+                name,
+                source,
+                codec,
+                paused,
+                ready,
+                delayed,
+                inFlight,
+                dead,
+                capacity,
+                offeredPerSecond,
+                takenPerSecond,
+                oldestMillis,
+                consumers,
+                handlingP99Micros,
+                "",
+                "",
+                0,
+                -1);
+    }
+
+    /** The number of ready, delayed and in-flight elements. */
+    public long size() {
+        return ready + delayed + inFlight;
+    }
+
+    /** Whether it is a temporary queue. */
+    public boolean temporary() {
+        return remainingMillis >= 0;
+    }
+}

@@ -2,10 +2,12 @@ package io.ngrid.spi.view;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +33,12 @@ import org.jspecify.annotations.Nullable;
  * @param activity counters and pending work
  * @param featureLevel the feature level of the local log [U1]
  * @param peers the other nodes
- * @param queues the queues
+ * @param queues the queues, except temporary ones
  * @param maps the maps
  * @param downtimeMax the value of {@code downtime.max} that applies if this node is elected [T4]
  * @param version the NGrid version of this node, such as {@code 1.0.0}
+ * @param topics the topics
+ * @param temporaryQueues the temporary queues
  */
 public record NodeStatus(
         NodeId node,
@@ -58,7 +62,60 @@ public record NodeStatus(
         List<QueueView> queues,
         List<MapView> maps,
         Duration downtimeMax,
-        String version) {
+        String version,
+        List<TopicView> topics,
+        List<TemporaryQueueView> temporaryQueues) {
+    /** Creates a status without topics and temporary queues. */
+    public NodeStatus(
+            NodeId node,
+            String address,
+            String cluster,
+            String clusterId,
+            String storageId,
+            NodeState state,
+            String reason,
+            @Nullable NodeId leader,
+            long epoch,
+            List<NodeId> voters,
+            MemberRole role,
+            QuorumView quorums,
+            LogView log,
+            AppliedView applied,
+            DiskView disk,
+            ActivityView activity,
+            int featureLevel,
+            List<PeerView> peers,
+            List<QueueView> queues,
+            List<MapView> maps,
+            Duration downtimeMax,
+            String version) {
+        this(
+                node,
+                address,
+                cluster,
+                clusterId,
+                storageId,
+                state,
+                reason,
+                leader,
+                epoch,
+                voters,
+                role,
+                quorums,
+                log,
+                applied,
+                disk,
+                activity,
+                featureLevel,
+                peers,
+                queues,
+                maps,
+                downtimeMax,
+                version,
+                List.of(),
+                List.of());
+    }
+
     /**
      * A status with an empty version.
      *
@@ -198,6 +255,19 @@ public record NodeStatus(
                 queues,
                 maps,
                 Duration.ZERO);
+    }
+
+    /**
+     * Looks up a queue, which may be temporary.
+     *
+     * @param name its name
+     * @return the queue, if it exists
+     * @since 1.5
+     */
+    public Optional<QueueView> queue(String name) {
+        return (Names.isTemporary(name) ? temporaryQueues.stream().map(TemporaryQueueView::queue) : queues.stream())
+                .filter(queue -> queue.name().equals(name))
+                .findAny();
     }
 
     /**
@@ -494,9 +564,31 @@ public record NodeStatus(
     }
 
     /**
+     * A topic, as applied on this node.
+     *
+     * @param name its name
+     * @param codec its codec's name
+     * @param published publications since it was created, without duplicates and refused ones
+     * @param publishedPerSecond their rate over the last ten seconds
+     * @param fullSubscriptions the durable subscriptions whose capacity refuses another element of their average size
+     * @since 1.5
+     */
+    public record TopicView(
+            String name, String codec, long published, double publishedPerSecond, List<String> fullSubscriptions) {}
+
+    /**
+     * A temporary queue, as applied on this node.
+     *
+     * @param queue its settings and figures
+     * @param remainingMillis the time until it is deleted, unless its owner renews the lease
+     * @since 1.5
+     */
+    public record TemporaryQueueView(QueueView queue, long remainingMillis) {}
+
+    /**
      * The delivery statistics of a queue. Counters start at the queue's creation.
      *
-     * @param deadLetters the name of its dead letter queue; empty for a dead letter queue, and below feature level 4
+     * @param deadLetters the name of its dead letter queue; empty for a dead letter or temporary queue, and below feature level 4
      * @param inFlight elements delivered but not yet acknowledged or released
      * @param delayed elements whose delay has not elapsed
      * @param dead its current number of dead letters

@@ -28,11 +28,17 @@ public record QueueResources(
     /**
      * One queue's use of a resource.
      *
-     * @param queue the queue's name
+     * @param queue the name of the queue or topic
      * @param resource the resource
      * @param bytes what the queue and its dead letters take
      * @param ratio what all queues take, divided by what they may take. Offers are rejected from 0.9 of the memory and
      *     from 0.8 of the disk at the earliest
+     * @param topic whether it is a topic, which uses memory for its deduplication keys
      */
-    public record Usage(String queue, Resource resource, long bytes, double ratio) {}
+    public record Usage(String queue, Resource resource, long bytes, double ratio, boolean topic) {
+        /** Creates the usage of a queue. */
+        public Usage(String queue, Resource resource, long bytes, double ratio) {
+            this(queue, resource, bytes, ratio, false);
+        }
+    }
 }

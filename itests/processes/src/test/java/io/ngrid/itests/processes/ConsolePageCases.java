@@ -127,6 +127,33 @@ abstract class ConsolePageCases {
     }
 
     @Test
+    void aPublicationReachesASubscriptionWhoseFilterStaysText() {
+        open("admin", "/topics");
+        page.click("New topic");
+        page.type("Name", "page-news");
+        page.click("Create");
+        page.click("Subscribe");
+        page.type("Name", "eu");
+        page.type("Filter", "region=<img src\\=x class\\=injected>");
+        page.click("Subscribe");
+        page.shows("table[aria-label=Subscriptions]", "page-news.eu", "region=<img src\\=x class\\=injected>");
+
+        page.click("Publish");
+        page.type("Content", "hello");
+        page.type("Headers", "region=<img src=x class=injected>");
+        page.type("Priority", "9");
+        page.click("Publish");
+        page.shows(".heading", "1 publication");
+        assertThat(page.texts(".injected")).isEmpty();
+
+        page.click("page-news.eu");
+        page.click("hello");
+        page.shows("dialog dl", "Priority\n9");
+        assertThat(page.texts(".injected")).isEmpty();
+        api().post("topic/delete", "topic", "page-news", "force", "true");
+    }
+
+    @Test
     void onlyAnAdminBreaksTheLockOfASingleton(@TempDir Path directory) throws IOException {
         Path journal = Files.createFile(directory.resolve("journal"));
         Path bundle = Files.write(directory.resolve("job.jar"), SingletonBundle.singleton("page-job", journal));
@@ -292,7 +319,7 @@ abstract class ConsolePageCases {
         open("admin", "/");
         page.browser().manage().window().setSize(new Dimension(390, 800));
         try {
-            for (String view : List.of("Nodes", "Queues", "Maps", "Events")) {
+            for (String view : List.of("Nodes", "Queues", "Topics", "Maps", "Events")) {
                 page.click(view);
                 page.lists("h1", view);
                 assertFits();

@@ -1,5 +1,6 @@
 package io.ngrid.node.metrics;
 
+import io.ngrid.api.Names;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.LatencyHistogram;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The consumers on this node, by queue and bundle. Thread-safe. */
+/** The consumers on this node, by queue and bundle. Those of temporary queues are not reported. Thread-safe. */
 public final class Consumers {
     /** Keeps a report far below the frame limit. */
     public static final int MAX_REPORTED = 10_000;
@@ -20,9 +21,13 @@ public final class Consumers {
     private record Key(String queue, String bundle) {}
 
     private final Map<Key, ConsumerMeter> meters = new ConcurrentHashMap<>();
+    private final ConsumerMeter unreported = new ConsumerMeter(0);
 
     /** Returns the source of a meter. Idle meters are discarded, so callers must not keep one. */
     public Supplier<ConsumerMeter> of(String queue, String bundle, LongSupplier clock) {
+        if (Names.isTemporary(queue)) { // a meter each would outlive thousands of short-lived queues
+            return () -> unreported;
+        }
         Key key = new Key(queue, bundle);
         return () -> {
             ConsumerMeter meter = meters.get(key);

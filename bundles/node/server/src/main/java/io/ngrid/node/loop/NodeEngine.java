@@ -22,6 +22,7 @@ import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -326,9 +327,9 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         return node.published.status();
     }
 
-    /** The settings of the queues that this node knows, sorted by name. */
+    /** The settings of the queues that this node knows, with topics and temporary queues, sorted by name. Unmodifiable. */
     public List<QueueSettings> queues() {
-        return new ArrayList<>(node.published.queues());
+        return Collections.unmodifiableList(node.published.queues());
     }
 
     /** The settings of the maps that this node knows, sorted by name. */

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.status;
 
+import io.ngrid.api.Names;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
@@ -65,7 +66,8 @@ final class CatalogTracker {
     private void compareQueue(String name, GridState before, GridState after) {
         QueueState old = before.queue(name);
         QueueState queue = after.queue(name);
-        if (old == null || queue == null || !old.settings().equals(queue.settings())) {
+        if (!Names.isTemporary(name)
+                && (old == null || queue == null || !old.settings().equals(queue.settings()))) {
             version++;
         }
         if (queue == null) {
@@ -93,7 +95,7 @@ final class CatalogTracker {
         return rates;
     }
 
-    /** Increases when a queue or map is created or deleted, or its settings change. */
+    /** Increases when a queue, topic or map is created or deleted, or its settings change. Temporary queues do not count. */
     long version() {
         return version;
     }

@@ -1,6 +1,8 @@
 package io.ngrid.node.loop.status;
 
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.QueueCounts;
@@ -13,6 +15,8 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.view.NodeStatus.DeliveryView;
 import io.ngrid.spi.view.NodeStatus.MapView;
 import io.ngrid.spi.view.NodeStatus.QueueView;
+import io.ngrid.spi.view.NodeStatus.TemporaryQueueView;
+import io.ngrid.spi.view.NodeStatus.TopicView;
 import io.ngrid.spi.view.QueueResources.Usage;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -23,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lists of queues and maps in one status. The first thread that reads them builds them from immutable values, so the
+ * The lists of queues, topics and maps in one status. The first thread that reads them builds them from immutable values, so the
  * event loop must not read them [Q35]. Thread-safe.
  */
 final class CatalogViews {
@@ -34,7 +38,12 @@ final class CatalogViews {
             QueueBudget budget,
             DiskRoom room) {}
 
-    private record Views(List<QueueView> queues, List<MapView> maps, List<Usage> largest) {}
+    private record Views(
+            List<QueueView> queues,
+            List<TopicView> topics,
+            List<TemporaryQueueView> temporary,
+            List<MapView> maps,
+            List<Usage> largest) {}
 
     /** Released when the views are built, so that a reader that keeps a status does not keep an old state. Guarded by this. */
     private @Nullable Source source;
@@ -49,6 +58,14 @@ final class CatalogViews {
 
     List<QueueView> queues() {
         return new LazyList<>(() -> views().queues);
+    }
+
+    List<TopicView> topics() {
+        return new LazyList<>(() -> views().topics);
+    }
+
+    List<TemporaryQueueView> temporaryQueues() {
+        return new LazyList<>(() -> views().temporary);
     }
 
     List<MapView> maps() {
@@ -68,13 +85,48 @@ final class CatalogViews {
         Source from = source;
         if (from != null) {
             Views built = new Views(
-                    new ArrayList<>(), new ArrayList<>(), LargestQueues.of(from.state, from.budget, from.room));
-            from.state.queues().forEach((name, queue) -> built.queues.add(view(from, queue)));
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    LargestQueues.of(from.state, from.budget, from.room));
+            from.state.queues().forEach((name, queue) -> {
+                if (queue.isTopic()) {
+                    built.topics.add(topic(from, queue));
+                } else if (queue.isTemporary()) {
+                    long remainingNanos = Math.max(0, queue.ownerDeadline() - from.state.time());
+                    built.temporary.add(new TemporaryQueueView(view(from, queue), remainingNanos / 1_000_000));
+                } else {
+                    built.queues.add(view(from, queue));
+                }
+            });
             from.state.maps().forEach((name, map) -> built.maps.add(view(map)));
             views = built;
             source = null;
         }
         return Objects.requireNonNull(views);
+    }
+
+    private static TopicView topic(Source from, QueueState topic) {
+        String name = topic.settings().name();
+        return new TopicView(
+                Names.unqualified(name),
+                topic.settings().codec(),
+                topic.offered(),
+                from.rates.of(name, topic.created()).offered(),
+                from.state.subscriptionsOf(name).stream()
+                        .filter(queue -> !queue.isTemporary() && refusesAverageElement(queue))
+                        .map(queue -> queue.settings().name())
+                        .toList());
+    }
+
+    /** With n elements, one more of their average size fits exactly if 1/(n+1) of the capacity in bytes is free. */
+    private static boolean refusesAverageElement(QueueState queue) {
+        Long limit = queue.settings().deliveries().capacityBytes();
+        long bytes = limit == null ? 0 : Math.max(1, limit / (queue.totalSize() + 1));
+        boolean canDrop = queue.settings().fullPolicy() == FullPolicy.DROP_OLDEST
+                && queue.totalSize() > queue.held().timed();
+        return !canDrop && !queue.hasRoom(1, bytes);
     }
 
     private static QueueView view(Source from, QueueState queue) {

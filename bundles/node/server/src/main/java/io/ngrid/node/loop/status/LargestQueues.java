@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.status;
 
+import io.ngrid.api.Names;
 import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
@@ -37,7 +38,14 @@ final class LargestQueues {
         double ratio = sizes.getSum() / (double) Math.max(1, sizes.getSum() + free);
         return queues.stream()
                 .filter(queue -> size.applyAsLong(queue) > threshold)
-                .map(queue -> new Usage(queue.settings().name(), resource, size.applyAsLong(queue), ratio))
+                .map(queue -> new Usage(
+                        queue.isTopic()
+                                ? Names.unqualified(queue.settings().name())
+                                : queue.settings().name(),
+                        resource,
+                        size.applyAsLong(queue),
+                        ratio,
+                        queue.isTopic()))
                 .sorted(Comparator.comparingLong(Usage::bytes).reversed())
                 .toList();
     }

@@ -229,7 +229,9 @@ public final class StatusBuilder {
                 group == null ? List.of() : views.queues(),
                 views.maps(),
                 group == null ? Duration.ZERO : group.downtimeMax(),
-                identity.version());
+                identity.version(),
+                group == null ? List.of() : views.topics(),
+                group == null ? List.of() : views.temporaryQueues());
     }
 
     private static QueueResources resources(GridState state, MemoryBudget memory, CatalogViews views) {

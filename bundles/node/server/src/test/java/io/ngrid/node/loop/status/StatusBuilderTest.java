@@ -4,11 +4,13 @@ import static io.ngrid.node.loop.leader.LeaderScript.NODE;
 import static io.ngrid.node.loop.leader.LeaderScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
@@ -21,8 +23,12 @@ import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.NodeStatus;
@@ -112,9 +118,37 @@ class StatusBuilderTest {
         assertThat(builder.catalogVersion()).isGreaterThan(second);
     }
 
+    /** Every listener would otherwise read all queues for each of thousands of short-lived ones. */
+    @Test
+    void temporaryQueuesDoNotNotifyListeners() {
+        StatusBuilder builder = builder("h");
+        Member self = new Member(new NodeId("node-1"), NODE.storage());
+        byte[] latest = new Configuration(new ClusterId(SESSION), List.of(self), 0, FeatureLevel.LATEST).encode();
+        byte[] session = CommandCodec.encode(new Command.OpenSession(SESSION, NODE, 1));
+        GridState state = GridState.EMPTY
+                .apply(new LogEntry(1, 1, 1, EntryKind.CONFIGURATION, latest))
+                .state()
+                .apply(new LogEntry(2, 1, 2, EntryKind.COMMAND, session))
+                .state();
+        build(builder, "h", state);
+        long version = builder.catalogVersion();
+
+        QueueSettings settings = QueueSettings.of("temporary:1", "string")
+                .withCapacity(1)
+                .with(DeliverySettings.UNSET.withCapacityBytes(1L));
+        state = apply(builder, state, 1, new CatalogAction.CreateTemporary(settings, 1_000_000_000L));
+        assertThat(state.queue("temporary:1")).isNotNull();
+        build(builder, "h", state);
+        assertThat(builder.catalogVersion()).isEqualTo(version);
+    }
+
     private static GridState apply(StatusBuilder builder, GridState state, Action action) {
+        return apply(builder, state, state.appliedIndex(), action);
+    }
+
+    private static GridState apply(StatusBuilder builder, GridState state, long sequence, Action action) {
         long index = state.appliedIndex() + 1;
-        Command command = new Command.Execute(SESSION, index - 1, 1, List.of(), List.of(), action);
+        Command command = new Command.Execute(SESSION, sequence, 1, List.of(), List.of(), action);
         ApplyResult result =
                 state.apply(new LogEntry(index, 1, index, EntryKind.COMMAND, CommandCodec.encode(command)));
         builder.applied(result.names());

@@ -1,0 +1,29 @@
+package io.ngrid.spi.admin;
+
+import java.util.List;
+
+/**
+ * The current figures of a topic.
+ *
+ * @param published the publications since it was created
+ * @param subscriptions the durable ones by name, followed by the temporary ones
+ * @param fullSubscriptions the names of those whose capacity refuses publications
+ * @since 1.5
+ */
+public record TopicSummary(
+        String name,
+        String codec,
+        long published,
+        double publishedPerSecond,
+        List<QueueSummary> subscriptions,
+        List<String> fullSubscriptions) {
+    /** The subscriptions that are not temporary. */
+    public List<QueueSummary> durableSubscriptions() {
+        return subscriptions.stream().filter(queue -> !queue.temporary()).toList();
+    }
+
+    /** The number of temporary subscriptions. */
+    public long temporaryCount() {
+        return subscriptions.stream().filter(QueueSummary::temporary).count();
+    }
+}
