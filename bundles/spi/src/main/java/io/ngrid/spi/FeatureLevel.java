@@ -100,7 +100,7 @@ public final class FeatureLevel {
     /** A consumer can lease chosen elements, and several elements of one ordering key. */
     public static final int CHOSEN_RECEIVES = 10;
 
-    /** Batches with options per element, and atomic steps of more than 1,000 parts. */
+    /** Batches with options per element, offers with options that wait, and atomic steps of more than 1,000 parts. */
     public static final int LARGE_STEPS = 10;
 
     /** The highest level that this version supports. */
