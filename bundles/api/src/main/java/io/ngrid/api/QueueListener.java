@@ -20,7 +20,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * {@link Delivery#current} if necessary.
  *
  * <p>In OSGi, a service of this type with the property {@code ngrid.queue} receives the elements of that queue for as
- * long as it is registered. Otherwise, use {@link QueueConsumer#start}.
+ * long as it is registered. With {@code ngrid.topic} instead, it receives the publications of that topic: through a durable
+ * subscription that all containers share if it also has {@code ngrid.subscription}, and otherwise through a temporary
+ * subscription for this instance alone. In other cases, use {@link QueueConsumer#start}.
  *
  * @param <E> the type of the elements
  * @since 1.1
@@ -57,8 +59,11 @@ public interface QueueListener<E> {
     }
 
     /**
-     * Called if the listener has a temporary subscription to a topic and has missed publications, because it was too slow or its node was
-     * cut off from the cluster. Later publications still arrive. A listener that keeps a cache should reload it. NGrid also logs a warning.
+     * Called if this listener is an OSGi service with a temporary subscription, and may have missed publications since it was registered:
+     * some were dropped, or the subscription had to be created later or again. Later publications still arrive, so a listener that keeps a
+     * cache should reload it now.
+     *
+     * <p>It runs on its own thread, concurrently with {@link #onElement}. One call can stand for many publications.
      *
      * @throws Exception to be logged
      * @since 1.5

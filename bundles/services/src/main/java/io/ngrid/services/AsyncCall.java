@@ -13,6 +13,11 @@ final class AsyncCall {
     @FunctionalInterface
     interface Body {
         CompletableFuture<?> on(NGridNode node) throws Throwable;
+
+        /** Converts the node's result to the caller's. A dependent future would not pass a cancellation to the node. */
+        default @Nullable Object result(@Nullable Object value, NGridNode node) {
+            return value;
+        }
     }
 
     private final CurrentNode nodes;
@@ -103,7 +108,18 @@ final class AsyncCall {
         } else if (cause != null) {
             fail(cause);
         } else {
-            result.succeed(value);
+            succeed(node, value);
+        }
+    }
+
+    private void succeed(NGridNode node, @Nullable Object value) {
+        while (true) { // as in fail
+            try {
+                result.succeed(body.result(value, node));
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.QueueAdmin;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -18,12 +19,14 @@ import java.util.stream.Collectors;
  * a node closed without executing it. Whether a method is asynchronous or interruptible follows from its signature.
  */
 enum CallPolicy {
-    /** Returns the name of the queue or map, which requires no node. */
+    /** Returns the name of the queue, topic or map, which requires no node. */
     NAME,
     /** Returns a proxy for a live view of a map, which survives node restarts like the map itself. */
     VIEW,
     /** Registers a consumer with this bundle rather than with the current node. */
     REGISTER_CONSUMER,
+    /** Runs the interface's default method on the proxy, so that what it starts survives node restarts. */
+    ON_PROXY,
     /** Fails immediately if there is no node. */
     NO_WAIT,
     /** Retried within {@code operation.timeout}. Any duration parameter is a lease, delay or TTL. */
@@ -68,6 +71,23 @@ enum CallPolicy {
                 "list(ElementState,long,int) get(long) delete(long) retry(long) deliverNow(long) move(long,String)");
         RETRY_WITHOUT_CODEC.assign(QueueAdmin.class, "pause() resume() isPaused()");
         TRANSFER.assign(queue, "drainTo(Collection) drainTo(Collection,int)");
+        ON_PROXY.assign(queue, "consume(ConsumerSettings,QueueListener)");
+        TIMED.assign(queue, "offer(Object,OfferOptions,Duration)");
+        TIMED_WITH_LEASE.assign(queue, "receiveAsync(int,Duration,Duration)");
+        RETRY.assign(queue, """
+                offerAll(List,Function) receiveChosenAsync(List,Duration)
+                receiveFollowingAsync(Collection,int,Duration)""");
+        RETRY_WITHOUT_CODEC.assign(queue, """
+                extendAllAsync(Collection,Duration) releaseAllAsync(Collection)
+                nackAllAsync(Collection,Duration,String)""");
+
+        Class<?> topic = DistributedTopic.class;
+        NAME.assign(topic, "name()");
+        RETRY.assign(topic, """
+                publish(Object) publish(Object,OfferOptions) publishAsync(Object) publishAsync(Object,OfferOptions)
+                publishing(Object,OfferOptions)""");
+        RETRY_WITHOUT_CODEC.assign(
+                topic, "subscribe(String,HeaderFilter) subscribeTemporarily(HeaderFilter,long) subscriptions()");
 
         for (Class<?> collection : List.of(queue, Set.class, Collection.class)) {
             RETRY_WITHOUT_CODEC.assign(collection, "size() isEmpty() clear()");
@@ -101,7 +121,7 @@ enum CallPolicy {
         NO_RETRY.assign(map, "putAll(Map) forEach(BiConsumer) replaceAll(BiFunction)");
 
         RETRY.assign(Delivery.class, """
-                element() headers() orderingKey() sequence() attempt() id() isHeld() acking()
+                element() headers() orderingKey() priority() timeToLive() sequence() attempt() id() isHeld() acking()
                 ack() ackAsync() ackWith(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
     }

@@ -18,7 +18,7 @@ interface CallTarget {
         return List.of();
     }
 
-    /** Returns the name of the queue or map, which is available without a node. */
+    /** Returns the name of the queue, topic or map, which is available without a node. */
     String name();
 
     /** Refreshes the settings from a node. Returns true if the object must be reopened. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -38,6 +39,7 @@ final class CurrentNode implements AutoCloseable {
     private final AtomicLong tickets = new AtomicLong();
     private final Set<OpenObject<?>> opened =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Set<RebindingTemporaryQueue> temporaries = ConcurrentHashMap.newKeySet();
     private final TaskTimer timer = new TaskTimer("ngrid-services-timer");
     private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
     private final Workers<CallTarget> workers = new Workers<>();
@@ -73,6 +75,7 @@ final class CurrentNode implements AutoCloseable {
         try (CallReplay replay = new CallReplay(newNode, operationTimeoutNanos)) {
             replayAndPublish(newNode, replay);
         }
+        temporaries.forEach(queue -> queue.moveTo(newNode));
     }
 
     private void replayAndPublish(NGridNode newNode, CallReplay replay) {
@@ -112,6 +115,21 @@ final class CurrentNode implements AutoCloseable {
     /** Registers an object to be notified when a node goes away. The object is weakly referenced. */
     void register(OpenObject<?> object) {
         opened.add(object);
+    }
+
+    /** Passes a temporary queue to each new node, until {@link #forget}. */
+    void keep(RebindingTemporaryQueue queue) {
+        temporaries.add(queue);
+        NGridNode current = node;
+        if (closed) {
+            queue.close();
+        } else if (current != null) {
+            queue.moveTo(current); // the node may have changed since the creation
+        }
+    }
+
+    void forget(RebindingTemporaryQueue queue) {
+        temporaries.remove(queue);
     }
 
     /**
@@ -212,9 +230,10 @@ final class CurrentNode implements AutoCloseable {
                                 + " ms for one; see ngrid:status, the log, and the file io.ngrid.node.cfg");
     }
 
-    /** Fails all waiting calls. */
+    /** Deletes the temporary queues, and fails all waiting calls. */
     @Override
     public void close() {
+        temporaries.forEach(RebindingTemporaryQueue::close);
         codecs.close();
         TreeMap<Long, AsyncCall> remaining;
         lock.lock();

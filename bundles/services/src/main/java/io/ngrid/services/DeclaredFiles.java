@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives the configuration files that declare queues or maps: io.ngrid.queue-orders.cfg as a factory configuration,
+ * Receives the configuration files that declare queues, topics or maps: io.ngrid.queue-orders.cfg as a factory configuration,
  * and io.ngrid.queue.cfg as a singleton. Uses Configuration Admin directly, because Declarative Services ignores the
  * singleton when factory configurations exist.
  *

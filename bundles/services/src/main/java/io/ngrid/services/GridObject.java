@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A queue or map, with its settings from the file and from the cluster, and its service registration. Once a node has
+ * A queue, topic or map, with its settings from the file and from the cluster, and its service registration. Once a node has
  * reported the object, only that same node can report it as deleted, because a restarting node does not yet know what
  * exists.
  *
@@ -66,6 +66,24 @@ final class GridObject<S> {
 
     synchronized boolean isInCluster() {
         return cluster != null;
+    }
+
+    /** Whether it is declared or in the cluster. */
+    synchronized boolean exists() {
+        return effective != null;
+    }
+
+    /** The settings that the cluster has stored, or null. */
+    synchronized @Nullable S clusterSettings() {
+        return cluster;
+    }
+
+    /** Whether its file names a topic that the cluster has neither stored nor rejected. */
+    synchronized boolean awaitsTopic() {
+        return file != null
+                && kind.topic(file) != null
+                && (cluster == null || kind.topic(cluster) == null)
+                && conflict() == null;
     }
 
     /** Applies the settings of a file, replacing any earlier settings from the same file. */
@@ -171,10 +189,10 @@ final class GridObject<S> {
         return conflict == null ? refusal : conflict.getMessage();
     }
 
-    /** Records that a limit of the cluster prevents the creation. It is proposed again at the next refresh. */
+    /** Records that the cluster has rejected the proposal. It is proposed again at the next refresh. */
     synchronized void refused(String reason) {
         proposedTo = null;
-        if (file != null && cluster == null) {
+        if (file != null && effective != null && !effective.settings().equals(cluster)) {
             boolean first = refusal == null;
             refusal = source + ": " + reason;
             if (first) {

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All queues, or all maps, that are declared in a file or exist in the cluster.
+ * All queues, all topics or all maps that are declared in a file or exist in the cluster.
  *
  * @param <S> the type of the settings
  */
@@ -69,6 +69,11 @@ final class GridObjects<S> {
                 .toList();
     }
 
+    /** Whether a declared topic or subscription has yet to be created. */
+    boolean awaitsTopic() {
+        return objects.values().stream().anyMatch(GridObject::awaitsTopic);
+    }
+
     /** Returns the object with this name, whether or not it has been declared. */
     GridObject<S> object(String name) {
         return objects.computeIfAbsent(name, key -> new GridObject<>(kind, key));
@@ -93,7 +98,7 @@ final class GridObjects<S> {
             } else {
                 propose(object, node, listed.get(object.name()));
             }
-            if (object.isDeclared() || object.isInCluster()) {
+            if (object.exists()) {
                 object.publish(context, nodes);
             } else {
                 object.unpublish();
@@ -129,7 +134,9 @@ final class GridObjects<S> {
                     recheckLater();
                 }
             } catch (ConfigurationException e) {
-                if (kind.find(node, object.name()) != null) {
+                if (kind.topic(settings) != null) { // the conflict may be with the topic or another subscription
+                    refuse(object, e);
+                } else if (kind.find(node, object.name()) != null) {
                     LOG.debug(
                             "{} {} exists with other settings",
                             kind.label(),
@@ -139,15 +146,19 @@ final class GridObjects<S> {
                     LOG.warn("{}: {}", Printable.of(object.source()), e.getMessage()); // it was deleted
                 }
             } catch (StorageFullException e) {
-                object.refused(String.valueOf(e.getMessage()));
-                reportConflict(object);
-                recheckLater();
+                refuse(object, e);
             } catch (NGridException e) {
                 LOG.debug("{} {} is not created yet: {}", kind.label(), object.name(), e.getMessage());
                 object.resetProposal();
                 proposals.scheduleRetry(refresh);
             }
         });
+    }
+
+    private void refuse(GridObject<S> object, NGridException rejection) {
+        object.refused(String.valueOf(rejection.getMessage()));
+        reportConflict(object);
+        recheckLater();
     }
 
     /** One refresh serves all objects, and each proposal that it repeats may ask for the next. */

@@ -37,8 +37,8 @@ final class GridServiceFactory implements ServiceFactory<Object> {
     @Override
     public void ungetService(Bundle bundle, ServiceRegistration<Object> registration, Object service) {
         RetryingInvocationHandler handler = (RetryingInvocationHandler) Proxy.getInvocationHandler(service);
-        // Deleting a map unregisters its service, but its listeners must still receive the deletion.
-        boolean deleted = !object.isDeclared() && !object.isInCluster();
+        // Deleting a map or topic unregisters its service, but its listeners must still receive the deletion.
+        boolean deleted = !object.exists();
         if (!deleted || !handler.hasListeners() || !releaseAtStop(bundle, handler)) {
             handler.release();
         }

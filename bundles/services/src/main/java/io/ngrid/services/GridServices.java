@@ -5,9 +5,12 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +27,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Registers {@link io.ngrid.api.ClusterReady} and a service for each queue and map, and keeps them registered across
+ * Registers {@link io.ngrid.api.ClusterReady} and a service for each queue, topic and map, and keeps them registered across
  * node restarts.
  *
  * <p>Services are registered on a dedicated thread. A registration can activate a component that waits for the cluster,
@@ -46,6 +49,8 @@ public final class GridServices {
     private final AtomicBoolean refreshPending = new AtomicBoolean();
     private final NGridListener listener = node -> refresh();
     private final GridObjects<QueueSettings> queues;
+    private final Set<TopicConsumer> subscribers = ConcurrentHashMap.newKeySet();
+    private final GridObjects<TopicSettings> topics;
     private final GridObjects<MapSettings> maps;
     private final Readiness readiness;
     private final BundleContext context;
@@ -57,6 +62,7 @@ public final class GridServices {
         this.context = context;
         RefusedFiles refused = new RefusedFiles(context);
         queues = new GridObjects<>(ObjectKind.QUEUE, proposals, this::refresh, refused);
+        topics = new GridObjects<>(ObjectKind.TOPIC, proposals, this::refresh, refused);
         maps = new GridObjects<>(ObjectKind.MAP, proposals, this::refresh, refused);
         readiness = new Readiness(context, this::refresh, proposals);
         registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
@@ -73,6 +79,19 @@ public final class GridServices {
 
     GridObjects<QueueSettings> queues() {
         return queues;
+    }
+
+    GridObjects<TopicSettings> topics() {
+        return topics;
+    }
+
+    /** The running listener services that name a topic. They are notified of each change. */
+    Set<TopicConsumer> subscribers() {
+        return subscribers;
+    }
+
+    CurrentNode nodes() {
+        return nodes;
     }
 
     CodecRegistry codecs() {
@@ -130,15 +149,21 @@ public final class GridServices {
     }
 
     /** Coalesces notifications, so that at most one refresh is pending. */
-    private void refresh() {
+    void refresh() {
         if (refreshPending.compareAndSet(false, true)) {
             registrar.execute(() -> {
                 refreshPending.set(false);
+                topics.refresh(context, nodes); // first, so that a topic's codec prevails over a subscription's
                 queues.refresh(context, nodes);
                 maps.refresh(context, nodes);
-                readiness.update(nodes.get());
+                subscribers.forEach(TopicConsumer::wakeUp);
+                readiness.update(nodes.get(), this::isSubscribing, nodes.operationTimeoutNanos());
             });
         }
+    }
+
+    private boolean isSubscribing() {
+        return queues.awaitsTopic() || subscribers.stream().anyMatch(TopicConsumer::isPending);
     }
 
     @Deactivate
@@ -152,6 +177,7 @@ public final class GridServices {
         try {
             registrar.awaitTermination(5, TimeUnit.SECONDS);
         } finally {
+            topics.close();
             queues.close();
             maps.close();
         }

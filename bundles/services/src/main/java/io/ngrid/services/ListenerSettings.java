@@ -2,24 +2,52 @@ package io.ngrid.services;
 
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.settings.Value;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings in the service properties of a {@link io.ngrid.api.QueueListener}.
  *
- * @param queue the name of the queue
+ * @param queue the name of the queue, or null if the listener names a topic
+ * @param topic the subscription, or null if the listener names a queue
  * @param consumer the consumer settings
  */
-record ListenerSettings(String queue, ConsumerSettings consumer) {
+record ListenerSettings(@Nullable String queue, @Nullable Topic topic, ConsumerSettings consumer) {
     /** The property that binds a listener service to a queue. */
     static final String QUEUE = "ngrid.queue";
 
+    /** The property that subscribes a listener service to a topic. */
+    static final String TOPIC = "ngrid.topic";
+
+    static final String SUBSCRIPTION = "ngrid.subscription";
+    static final String FILTER = "ngrid.filter";
+
+    private static final String CAPACITY_BYTES = "ngrid.capacity.bytes";
     private static final String PREFIX = "ngrid.";
+
+    /**
+     * The subscription that a listener asks for.
+     *
+     * @param name the name of the topic
+     * @param subscription the name of a durable subscription, or null for a temporary one
+     * @param filter the filter, or null if the listener specifies none
+     * @param capacityBytes the limit of a temporary subscription
+     */
+    record Topic(
+            String name,
+            @Nullable String subscription,
+            @Nullable HeaderFilter filter,
+            long capacityBytes) {}
 
     /**
      * Parses the settings.
@@ -42,9 +70,6 @@ record ListenerSettings(String queue, ConsumerSettings consumer) {
     private static ListenerSettings read(ConfigFile properties) {
         ConsumerSettings defaults = ConsumerSettings.DEFAULT;
         String name = properties.read(QUEUE, Value.text("name of a queue").map(queue -> Names.check("queue", queue)));
-        if (name == null) {
-            throw properties.refused(QUEUE, "", "name of a queue");
-        }
         long concurrency = properties.read(
                 "ngrid.concurrency", Value.number(1, ConsumerSettings.MAX_CONCURRENCY), (long) defaults.concurrency());
         long prefetch = properties.read(
@@ -67,11 +92,60 @@ record ListenerSettings(String queue, ConsumerSettings consumer) {
                 "ngrid.shutdown.grace",
                 duration(Duration.ZERO, ConsumerSettings.MAX_SHUTDOWN_GRACE, "0s to 1h"),
                 defaults.shutdownGrace());
-        properties.refuseOtherKeys();
+        Topic topic = readTopic(properties);
+        if (name == null && topic == null) {
+            throw properties.refused(QUEUE, "", "name of a queue, unless " + TOPIC + " is set");
+        }
+        if (name != null && topic != null) {
+            throw properties.refused(
+                    TOPIC,
+                    topic.name(),
+                    "either " + QUEUE + " or " + TOPIC + "; for a durable subscription, replace " + QUEUE + " with "
+                            + SUBSCRIPTION);
+        }
         return new ListenerSettings(
                 name,
+                topic,
                 new ConsumerSettings(
                         (int) concurrency, (int) prefetch, lease, handlingMax, retryDelay, retryDelayMax, grace));
+    }
+
+    /** Reads the last properties. Returns null if they name no topic. */
+    private static @Nullable Topic readTopic(ConfigFile properties) {
+        String topic = properties.read(TOPIC, Settings.name("topic"));
+        String subscription =
+                properties.read(SUBSCRIPTION, Settings.name("subscription").map(name -> {
+                    if (topic != null) {
+                        var unused = Topics.queueName(topic, name); // checks the total length
+                    }
+                    return name;
+                }));
+        HeaderFilter filter = properties.read(FILTER, Settings.FILTER);
+        Long capacity = properties.read(CAPACITY_BYTES, Value.size(1, Long.MAX_VALUE));
+        properties.refuseOtherKeys();
+        if (topic == null) {
+            for (String key : new String[] {SUBSCRIPTION, FILTER, CAPACITY_BYTES}) {
+                if (!properties.delivered(key).isEmpty()) {
+                    throw properties.refused(key, properties.delivered(key), "only together with " + TOPIC);
+                }
+            }
+            return null;
+        }
+        if (subscription == null && properties.has(SUBSCRIPTION)) { // an unset variable must not make it temporary
+            throw properties.refused(SUBSCRIPTION, "", "a name; for a temporary subscription, omit the property");
+        }
+        if (subscription != null && capacity != null) {
+            throw properties.refused(
+                    CAPACITY_BYTES,
+                    properties.delivered(CAPACITY_BYTES),
+                    "only without " + SUBSCRIPTION + "; set capacity.bytes of the queue "
+                            + Topics.queueName(topic, subscription) + " instead");
+        }
+        return new Topic(
+                topic,
+                subscription,
+                filter,
+                Objects.requireNonNullElse(capacity, TemporaryQueue.DEFAULT_CAPACITY_BYTES));
     }
 
     private static Duration longer(Duration a, Duration b) {

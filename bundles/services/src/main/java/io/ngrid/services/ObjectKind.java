@@ -6,9 +6,12 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
@@ -19,12 +22,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The behavior that differs between queues and maps.
+ * The behavior that differs between queues, topics and maps.
  *
  * @param <S> the type of the settings
  */
 abstract class ObjectKind<S> {
     static final ObjectKind<QueueSettings> QUEUE = new QueueKind();
+    static final ObjectKind<TopicSettings> TOPIC = new TopicKind();
     static final ObjectKind<MapSettings> MAP = new MapKind();
 
     /** Creates the codecs of one bundle. */
@@ -40,7 +44,7 @@ abstract class ObjectKind<S> {
         this.service = service;
     }
 
-    /** Returns "queue" or "map". */
+    /** Returns "queue", "topic" or "map". */
     final String label() {
         return table.kind();
     }
@@ -92,8 +96,28 @@ abstract class ObjectKind<S> {
     }
 
     /**
-     * Opens the object on a node, with codecs for one bundle. Class lists come from the file if there is one, so that a
-     * bundle with a shorter list than the cluster's still works.
+     * Creates one bundle's codec. Its class list comes from the file if there is one, so that a bundle with a shorter list
+     * than the cluster's still works.
+     *
+     * @param index 1 for the values of a map, otherwise 0
+     */
+    final Codec<?> codec(int index, S settings, @Nullable S file, CodecSource codecs) {
+        CodecKeys<S> keys = table.codecs().get(index);
+        S classSource = file != null && keys.codec(file).equals(keys.codec(settings)) ? file : settings;
+        return codecs.codec(
+                keys.codec(settings),
+                keys.classes(classSource),
+                index + 1 < table.codecs().size());
+    }
+
+    /** Returns the name of the topic that the object is or subscribes to, or null. */
+    @Nullable
+    String topic(S settings) {
+        return null;
+    }
+
+    /**
+     * Opens the object on a node, with codecs for one bundle.
      *
      * @throws CodecException if the settings name a class that is not visible to the bundle
      */
@@ -127,7 +151,7 @@ abstract class ObjectKind<S> {
                                 + ", where the cluster has " + cluster.get(i)
                                 + ", so calls from this container fail; allowed: the cluster's list, optionally followed by more classes;"
                                 + " for a class that was renamed or moved: " + cluster.get(i) + " = " + entry.local()
-                                + "; to correct the cluster's list while the " + label() + " is empty: "
+                                + "; to correct the cluster's list while " + SettingsDiff.unused(label()) + ": "
                                 + SettingsDiff.command(label(), name, setting, file));
             }
         }
@@ -155,13 +179,50 @@ abstract class ObjectKind<S> {
 
         @Override
         Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, CodecSource codecs) {
-            QueueSettings classSource = file != null && file.codec().equals(settings.codec()) ? file : settings;
-            return node.queue(stored(settings), codecs.codec(settings.codec(), classSource.classes(), false));
+            return node.queue(stored(settings), codec(0, settings, file, codecs));
+        }
+
+        @Override
+        @Nullable
+        String topic(QueueSettings settings) {
+            return settings.deliveries().topic();
         }
 
         @Override
         void create(NGridNode node, QueueSettings settings) {
             node.queue(stored(settings), Codecs.bytes()).sizeAsLong(); // any call creates the queue
+        }
+    }
+
+    private static final class TopicKind extends ObjectKind<TopicSettings> {
+        TopicKind() {
+            super(Settings.TOPIC, DistributedTopic.class);
+        }
+
+        @Override
+        Object codecs(TopicSettings settings) {
+            return settings.codec();
+        }
+
+        @Override
+        List<TopicSettings> list(NGridNode node) {
+            return node.topics();
+        }
+
+        @Override
+        Object open(NGridNode node, TopicSettings settings, @Nullable TopicSettings file, CodecSource codecs) {
+            return node.topic(stored(settings), codec(0, settings, file, codecs));
+        }
+
+        @Override
+        String topic(TopicSettings settings) {
+            return settings.name();
+        }
+
+        @Override
+        void create(NGridNode node, TopicSettings settings) {
+            // Preparing a part creates the topic, and publishes nothing. Unlike createTopic, it respects a deletion.
+            var unused = node.topic(stored(settings), Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
         }
     }
 
@@ -182,12 +243,7 @@ abstract class ObjectKind<S> {
 
         @Override
         Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, CodecSource codecs) {
-            MapSettings keys = file != null && file.keyCodec().equals(settings.keyCodec()) ? file : settings;
-            MapSettings values = file != null && file.valueCodec().equals(settings.valueCodec()) ? file : settings;
-            return node.map(
-                    stored(settings),
-                    codecs.codec(settings.keyCodec(), keys.keyClasses(), true),
-                    codecs.codec(settings.valueCodec(), values.valueClasses(), false));
+            return node.map(stored(settings), codec(0, settings, file, codecs), codec(1, settings, file, codecs));
         }
 
         @Override

@@ -1,7 +1,11 @@
 package io.ngrid.services;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.consumer.BundleAware;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +14,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleReference;
 
 /**
- * One bundle's view of a queue or map, opened on the current node.
+ * One bundle's view of a queue, topic, subscription or map, opened on the current node.
  *
  * @param <S> the type of the settings
  */
@@ -18,15 +22,46 @@ final class OpenObject<S> implements CallTarget {
     private record Opened<S>(
             NGridNode node, GridObject.Effective<S> agreed, Object object, List<ServiceCodec> serviceCodecs) {}
 
+    /** A queue that is opened with the codec of its topic. */
+    private record Subscription<S>(OpenObject<S> topic, String queue) {}
+
     private final GridObject<S> grid;
     private final ClientBundle client;
     private final CodecRegistry services;
+    private final @Nullable Subscription<S> subscription;
     private volatile @Nullable Opened<S> opened;
+    private volatile GridObject.@Nullable Effective<S> lastValid;
 
     OpenObject(GridObject<S> grid, ClientBundle client, CodecRegistry services) {
+        this(grid, client, services, null);
+    }
+
+    private OpenObject(
+            GridObject<S> grid, ClientBundle client, CodecRegistry services, @Nullable Subscription<S> subscription) {
+        this.subscription = subscription;
         this.services = services;
         this.grid = grid;
         this.client = client;
+    }
+
+    /** Returns the same bundle's view of a subscription of this topic. */
+    OpenObject<S> subscription(String queue) {
+        OpenObject<S> created = new OpenObject<>(grid, client, services, new Subscription<>(this, queue));
+        created.lastValid = lastValid;
+        return created;
+    }
+
+    boolean isSubscriptionOf(OpenObject<?> topic) {
+        return subscription != null && subscription.topic() == topic;
+    }
+
+    /** Lets a node renew a temporary queue on behalf of the bundle. The result is not for its elements. */
+    TemporaryQueue<?> resumeTemporary(NGridNode node, String queue) {
+        return forClient(node).resumeTemporaryQueue(queue, Codecs.bytes());
+    }
+
+    private NGridNode forClient(NGridNode node) {
+        return node instanceof BundleAware aware ? aware.forBundle(client.bundle()) : node;
     }
 
     @Override
@@ -48,7 +83,7 @@ final class OpenObject<S> implements CallTarget {
     }
 
     private Opened<S> open(NGridNode node) {
-        GridObject.Effective<S> agreed = grid.effective();
+        GridObject.Effective<S> agreed = effective();
         Opened<S> current = opened;
         if (current != null && current.node() == node && current.agreed() == agreed) {
             return current;
@@ -62,20 +97,31 @@ final class OpenObject<S> implements CallTarget {
             }
             return codec;
         };
-        Object object = grid.kind()
-                .open(
-                        node instanceof BundleAware aware ? aware.forBundle(client.bundle()) : node,
-                        agreed.settings(),
-                        agreed.file(),
-                        codecs);
+        Object object = subscription == null
+                ? grid.kind().open(forClient(node), agreed.settings(), agreed.file(), codecs)
+                : forClient(node).queue(name(), grid.kind().codec(0, agreed.settings(), agreed.file(), codecs));
+        lastValid = agreed;
         Opened<S> created = new Opened<>(node, agreed, object, serviceCodecs);
         opened = created;
         return created;
     }
 
+    /** A consumer of a temporary queue ends at a {@link ConfigurationException}, which an error in a file must not cause. */
+    private GridObject.Effective<S> effective() {
+        try {
+            return grid.effective();
+        } catch (ConfigurationException e) {
+            GridObject.Effective<S> last = lastValid;
+            if (last == null || !Names.isTemporary(name())) {
+                throw e;
+            }
+            return last;
+        }
+    }
+
     @Override
     public String name() {
-        return grid.name();
+        return subscription == null ? grid.name() : subscription.queue();
     }
 
     @Override
@@ -97,6 +143,6 @@ final class OpenObject<S> implements CallTarget {
 
     @Override
     public String toString() {
-        return grid.kind().label() + " " + grid.name();
+        return (subscription == null ? grid.kind().label() : "queue") + " " + name();
     }
 }

@@ -3,7 +3,7 @@ package io.ngrid.services;
 import io.ngrid.spi.callback.TaskTimer;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the calls that create declared queues and maps. They block on the cluster, so they have a dedicated thread. */
+/** Runs the calls that create declared queues, topics and maps. They block on the cluster, so they have a dedicated thread. */
 final class ProposalExecutor implements AutoCloseable {
     private static final long RETRY_SECONDS = 1;
     private static final long RECHECK_SECONDS = 30;

@@ -2,9 +2,10 @@ package io.ngrid.services;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliveryListener;
-import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts a consumer for every {@link QueueListener} or {@link DeliveryListener} service that has the property
- * {@code ngrid.queue}. Unregistering such a service blocks until {@link QueueConsumer#close} returns, so the listener
+ * {@code ngrid.queue} or {@code ngrid.topic}. Unregistering such a service blocks until {@link QueueConsumer#close} returns, so the listener
  * is never called afterwards.
  *
  * <p>Uses a service tracker instead of a Declarative Services reference, because closing can take a whole grace period and
@@ -35,7 +36,9 @@ import org.slf4j.LoggerFactory;
 public final class QueueListeners implements ServiceTrackerCustomizer<QueueListener<Object>, QueueListeners.Running> {
     private static final Logger LOG = LoggerFactory.getLogger(QueueListeners.class);
     private static final String FILTER = "(&(|(" + Constants.OBJECTCLASS + "=" + QueueListener.class.getName() + ")("
-            + Constants.OBJECTCLASS + "=" + DeliveryListener.class.getName() + "))(" + ListenerSettings.QUEUE + "=*))";
+            + Constants.OBJECTCLASS + "=" + DeliveryListener.class.getName() + "))(|(" + ListenerSettings.QUEUE + "=*)("
+            + ListenerSettings.TOPIC + "=*)(" + ListenerSettings.SUBSCRIPTION + "=*)(" + ListenerSettings.FILTER
+            + "=*)))";
 
     /** A tracked listener and its consumer. */
     static final class Running {
@@ -53,12 +56,16 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     private final BundleContext context;
     private final ServiceTracker<QueueListener<Object>, Running> listeners;
 
+    /** False while the listeners that were registered before this component are being added. */
+    private volatile boolean opened;
+
     @Activate
     public QueueListeners(BundleContext context, @Reference GridServices grid) throws InvalidSyntaxException {
         this.context = context;
         this.grid = grid;
         this.listeners = new ServiceTracker<>(context, FrameworkUtil.createFilter(FILTER), this);
         listeners.open();
+        opened = true;
     }
 
     @Deactivate
@@ -73,13 +80,13 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             return null; // its component failed to activate, which its bundle logs
         }
         Running running = new Running(listener);
-        start(reference, running);
+        start(reference, running, !opened);
         return running;
     }
 
     @Override
     public void modifiedService(ServiceReference<QueueListener<Object>> reference, Running running) {
-        start(reference, running);
+        start(reference, running, true);
     }
 
     @Override
@@ -88,29 +95,29 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         context.ungetService(reference);
     }
 
-    private void start(ServiceReference<QueueListener<Object>> reference, Running running) {
+    /** @param late whether the listener has been registered for some time, so that a new subscription lacks publications */
+    private void start(ServiceReference<QueueListener<Object>> reference, Running running, boolean late) {
         Bundle bundle = reference.getBundle();
         if (bundle == null) {
             return; // already unregistered
         }
         try {
             ClientBundle client = ClientBundle.of(bundle);
-            ListenerSettings settings = ListenerSettings.of(
-                    FrameworkUtil.asMap(reference.getProperties()),
-                    running.listener.getClass().getName() + " of bundle " + client.bundle());
-            if (settings.equals(running.settings)) {
+            String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
+            ListenerSettings settings = ListenerSettings.of(FrameworkUtil.asMap(reference.getProperties()), source);
+            if (settings.equals(running.settings) || changeConsumer(running, settings)) {
                 return;
             }
-            DistributedQueue<Object> queue = grid.queue(settings.queue(), client);
-            if (!replace(running, queue, settings)) {
+            ListenerSettings.Topic topic = settings.topic();
+            if (topic == null) {
+                consume(running, settings, client);
                 return;
             }
-            LOG.info(
-                    "queue={} listener={} bundle=\"{}\" concurrency={}",
-                    settings.queue(),
-                    running.listener.getClass().getName(),
-                    client.bundle(),
-                    settings.consumer().concurrency());
+            TopicConsumer consumer =
+                    new TopicConsumer(grid, client, topic, settings.consumer(), running.listener, source, late);
+            if (replace(running, settings, consumer::start)) {
+                consumer.awaitSubscription();
+            }
         } catch (ConfigurationException e) {
             LOG.error(
                     "{}; {}",
@@ -121,11 +128,39 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         }
     }
 
+    private void consume(Running running, ListenerSettings settings, ClientBundle client) {
+        String queue = Objects.requireNonNull(settings.queue());
+        if (replace(
+                running, settings, () -> grid.queue(queue, client).consume(settings.consumer(), running.listener))) {
+            LOG.info(
+                    "queue={} listener={} bundle=\"{}\" concurrency={}",
+                    queue,
+                    running.listener.getClass().getName(),
+                    client.bundle(),
+                    settings.consumer().concurrency());
+        }
+    }
+
+    /** Keeps a subscription, and its elements, if only the consumer settings have changed. Returns false otherwise. */
+    private static boolean changeConsumer(Running running, ListenerSettings settings) {
+        synchronized (running) {
+            ListenerSettings previous = running.settings;
+            if (previous != null
+                    && running.consumer instanceof TopicConsumer consumer
+                    && Objects.equals(previous.topic(), settings.topic())) {
+                consumer.change(settings.consumer());
+                running.settings = settings;
+                return true;
+            }
+            return false;
+        }
+    }
+
     /**
      * Replaces the consumer. Returns false if the service has been removed. No lock is held while a consumer closes,
      * because the listener that it waits for may modify or unregister its own service.
      */
-    private static boolean replace(Running running, DistributedQueue<Object> queue, ListenerSettings settings) {
+    private static boolean replace(Running running, ListenerSettings settings, Supplier<QueueConsumer> start) {
         while (true) {
             QueueConsumer previous = running.consumer;
             if (previous != null) {
@@ -136,7 +171,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     return false;
                 }
                 if (running.consumer == previous) {
-                    running.consumer = QueueConsumer.start(queue, settings.consumer(), running.listener);
+                    running.consumer = start.get();
                     running.settings = settings;
                     return true;
                 }

@@ -3,12 +3,16 @@ package io.ngrid.services;
 import io.ngrid.api.ClusterReady;
 import io.ngrid.api.NGridNode;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 
 /**
  * Registers {@link ClusterReady} when a node can first serve calls, and keeps it registered until this bundle stops.
+ *
+ * <p>It first waits a limited time for the subscriptions that this container declares. Otherwise, what a component publishes
+ * as it activates would not reach them.
  */
 final class Readiness {
     private final BundleContext context;
@@ -17,6 +21,7 @@ final class Readiness {
     private final AtomicBoolean recheckPending = new AtomicBoolean();
     private @Nullable ServiceRegistration<?> registration;
     private boolean closed;
+    private @Nullable Long servingSinceNanos;
 
     /** Creates an instance that schedules calls of {@link #update} through {@code refresh}. */
     Readiness(BundleContext context, Runnable refresh, ProposalExecutor timer) {
@@ -26,11 +31,11 @@ final class Readiness {
     }
 
     /** Always called on the same thread, which also activates the components that are waiting for the service. */
-    void update(@Nullable NGridNode node) {
+    void update(@Nullable NGridNode node, BooleanSupplier subscribing, long maxWaitNanos) {
         if (node == null || !isPending()) {
             return;
         }
-        if (node.canServe()) {
+        if (node.canServe() && (hasServedFor(maxWaitNanos) || !subscribing.getAsBoolean())) {
             ServiceRegistration<?> added = context.registerService(ClusterReady.class, new ClusterReady() {}, null);
             if (!keep(added)) {
                 added.unregister();
@@ -42,6 +47,13 @@ final class Readiness {
                         refresh.run();
                     });
         }
+    }
+
+    private boolean hasServedFor(long nanos) {
+        if (servingSinceNanos == null) {
+            servingSinceNanos = System.nanoTime();
+        }
+        return System.nanoTime() - servingSinceNanos >= nanos;
     }
 
     private synchronized boolean isPending() {

@@ -6,6 +6,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.consumer.ForwardingDelivery;
 import io.ngrid.api.consumer.Standing;
 import io.ngrid.api.consumer.WorkerDelivery;
 import java.lang.reflect.Proxy;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the type of the element
  */
-final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery {
+final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, ForwardingDelivery<E> {
     private record Binding<E>(NGridNode node, Delivery<E> delivery) {}
 
     private final Delivery<E> received;
@@ -85,6 +86,11 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery {
     }
 
     @Override
+    public Delivery<E> delegate() {
+        return latest();
+    }
+
+    @Override
     public E element() {
         return received.element();
     }
@@ -107,6 +113,16 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery {
     @Override
     public Optional<String> orderingKey() {
         return received.orderingKey();
+    }
+
+    @Override
+    public int priority() {
+        return received.priority();
+    }
+
+    @Override
+    public Optional<Duration> timeToLive() {
+        return received.timeToLive();
     }
 
     @Override

@@ -4,18 +4,23 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.TemporaryQueue;
 import java.lang.ref.Reference;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,10 +29,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the proxy for a queue, map, map view or delivery that survives node restarts. A call goes to the current
+ * Implements the proxy for a queue, topic, map, map view or delivery that survives node restarts. A call goes to the current
  * node, waits up to its timeout while there is none, and is retried on the next node if a node closed without executing
  * it. Any other outcome is passed to the caller. {@link CallPolicy} defines the differences between methods.
  */
@@ -40,6 +46,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
     private final boolean view;
     private final Map<Method, Object> views = new ConcurrentHashMap<>();
     private final Set<RebindingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable TopicSubscriptions topicSubscriptions;
     private volatile boolean released;
 
     RetryingInvocationHandler(CallTarget target, CurrentNode nodes) {
@@ -63,6 +70,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
         return switch (policy) {
             case NAME -> target.name();
             case VIEW -> views.computeIfAbsent(method, this::view);
+            case ON_PROXY -> InvocationHandler.invokeDefault(proxy, method, args);
             case REGISTER_CONSUMER -> {
                 register((QueueConsumer) Objects.requireNonNull(args[0], "consumer"));
                 yield null;
@@ -84,28 +92,56 @@ final class RetryingInvocationHandler implements InvocationHandler {
     }
 
     private @Nullable Object forward(Method method, CallPolicy policy, @Nullable Object[] args) throws Throwable {
-        if (released && method.getReturnType() == MapSubscription.class) {
+        Class<?> returned = method.getReturnType();
+        if (released && (returned == MapSubscription.class || returned == TemporaryQueue.class)) {
             throw new IllegalStateException(
-                    "cannot add a listener: the service of " + target + " was released; get the service again");
+                    "cannot " + (returned == TemporaryQueue.class ? "subscribe" : "add a listener")
+                            + ": the service of " + target + " was released; get the service again");
         }
-        boolean async = method.getReturnType() == CompletableFuture.class;
+        boolean async = returned == CompletableFuture.class;
         if (async || policy.hasTimeoutParameter()) {
             for (Object argument : args) {
                 Objects.requireNonNull(argument);
             }
         }
-        if (!async) {
-            return callBlocking(method, policy, args);
+        return async
+                ? callAsync(method, policy, args)
+                : callBlocking(method, policy, withRecordedOptions(method, args));
+    }
+
+    private CompletableFuture<?> callAsync(Method method, CallPolicy policy, @Nullable Object[] args) {
+        if (args.length > 0
+                && args[0] instanceof Collection<?> items
+                && Collection.class.isAssignableFrom(method.getParameterTypes()[0])) {
+            args[0] = new ArrayList<>(items); // the caller may reuse it while the call waits for a node
         }
-        AsyncCall call = new AsyncCall(
-                nodes,
-                node -> {
-                    awaitCodecs(node, policy, System.nanoTime());
-                    return (CompletableFuture<?>) Objects.requireNonNull(invokeOn(node, method, args));
-                },
-                timeoutNanos(method, policy, args));
+        long timeout = timeoutNanos(method, policy, args);
+        long deadline = System.nanoTime() + timeout;
+        AsyncCall.Body body = new AsyncCall.Body() {
+            @Override
+            public CompletableFuture<?> on(NGridNode node) throws Throwable {
+                awaitCodecs(node, policy, System.nanoTime());
+                return (CompletableFuture<?>) Objects.requireNonNull(
+                        invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline)));
+            }
+
+            @Override
+            public @Nullable Object result(@Nullable Object value, NGridNode node) {
+                // The other calls that return deliveries return those of the caller.
+                return policy.needsCodec() ? wrapDeliveries(value, node) : value;
+            }
+        };
+        AsyncCall call = new AsyncCall(nodes, body, timeout);
         nodes.submit(call, null);
         return call.result();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static @Nullable Object[] withRecordedOptions(Method method, @Nullable Object[] args) {
+        if (method.getName().equals("offerAll") && args.length == 2 && args[1] instanceof Function<?, ?> options) {
+            args[1] = new RecordedOptions((Function<Object, OfferOptions>) options);
+        }
+        return args;
     }
 
     /** Maps and sets compare by content, as java.util requires. Queues and map value views compare by identity. */
@@ -159,8 +195,10 @@ final class RetryingInvocationHandler implements InvocationHandler {
                     continue;
                 }
                 try {
-                    return wrapResult(
-                            invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline)), node, args);
+                    Object result = invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline));
+                    return method.getDeclaringClass() == DistributedTopic.class
+                            ? wrapSubscription(result, node)
+                            : wrapResult(result, node, args);
                 } catch (NotExecutedException e) {
                     if (!isNodeClosed(e) || !policy.allowsRetry()) {
                         throw e;
@@ -197,8 +235,32 @@ final class RetryingInvocationHandler implements InvocationHandler {
         return subscription;
     }
 
+    private @Nullable Object wrapSubscription(@Nullable Object result, NGridNode node) {
+        Object wrapped = result;
+        if (result instanceof DistributedQueue<?> queue) {
+            wrapped = topicSubscriptions().durable(queue.name());
+        } else if (result instanceof TemporaryQueue<?> queue) {
+            wrapped = topicSubscriptions().temporary(queue, node);
+        }
+        if (released && wrapped != result) { // while it was subscribing
+            release();
+        }
+        return wrapped;
+    }
+
+    /** Only for the proxy of a topic. */
+    synchronized TopicSubscriptions topicSubscriptions() {
+        TopicSubscriptions current = topicSubscriptions;
+        if (current == null) {
+            current = new TopicSubscriptions((OpenObject<?>) target, nodes);
+            topicSubscriptions = current;
+        }
+        return current;
+    }
+
     boolean hasListeners() {
-        return !subscriptions.isEmpty() || nodes.workers().hasAny(target);
+        TopicSubscriptions ofTopic = topicSubscriptions;
+        return !subscriptions.isEmpty() || nodes.workers().hasAny(target) || (ofTopic != null && ofTopic.isInUse());
     }
 
     /** Closes the subscriptions and workers of a bundle that no longer uses the service. */
@@ -206,13 +268,17 @@ final class RetryingInvocationHandler implements InvocationHandler {
         released = true;
         subscriptions.forEach(MapSubscription::close);
         nodes.workers().close(target::equals);
+        TopicSubscriptions ofTopic = topicSubscriptions;
+        if (ofTopic != null) {
+            ofTopic.release();
+        }
     }
 
     /** Wraps deliveries so that they survive node restarts too. */
     private @Nullable Object wrapDeliveries(@Nullable Object result, NGridNode node) {
         if (result instanceof Optional<?> optional) {
             return optional.map(value -> wrapDeliveries(value, node));
-        } else if (result instanceof Delivery<?> delivery) {
+        } else if (result instanceof Delivery<?> delivery && !(delivery instanceof RebindingDelivery)) {
             return new RebindingDelivery<>(delivery, node, target, nodes);
         } else if (result instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Delivery<?>) {
             return list.stream().map(value -> wrapDeliveries(value, node)).toList();
@@ -223,7 +289,9 @@ final class RetryingInvocationHandler implements InvocationHandler {
     /** Invokes the method, and retries if it failed because the cluster's settings differ from the cached ones. */
     private @Nullable Object invokeOn(NGridNode node, Method method, @Nullable Object[] args) throws Throwable {
         try {
-            return method.invoke(target.resolve(node), args);
+            return args.length == 2 && args[1] instanceof RecordedOptions options
+                    ? method.invoke(target.resolve(node), args[0], options.forAttempt())
+                    : method.invoke(target.resolve(node), args);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof ConfigurationException && target.refreshFrom(node)) {
                 return invokeOn(node, method, args);

@@ -85,8 +85,13 @@ final class SettingsDiff {
         if (options.isEmpty()) {
             return keys.toString();
         }
-        return keys + "; to change the cluster" + (requiresEmpty ? " while the " + object + " is empty" : "") + ": "
+        return keys + "; to change the cluster" + (requiresEmpty ? " while " + unused(object) : "") + ": "
                 + command(object, options.toString(), name);
+    }
+
+    /** Returns the condition under which the codec of a queue, topic or map can change. */
+    static String unused(String object) {
+        return "the " + object + (object.equals("topic") ? " has no subscriptions" : " is empty");
     }
 
     /** Returns the command that sets the classes of a queue or map. */

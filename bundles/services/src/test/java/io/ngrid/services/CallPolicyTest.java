@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.QueueAdmin;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class CallPolicyTest {
     private static final List<Method> METHODS = Stream.of(
                     DistributedQueue.class,
+                    DistributedTopic.class,
                     DistributedMap.class,
                     Delivery.class,
                     QueueAdmin.class,
@@ -78,12 +80,13 @@ class CallPolicyTest {
     }
 
     @Test
-    void onlyInterruptibleMethodsWithTimeParameterAreTimed() {
+    void onlyMethodsThatWaitAreTimed() {
         assertThat(METHODS).allSatisfy(method -> {
             List<Class<?>> parameters = List.of(method.getParameterTypes());
             boolean waits = List.of(method.getExceptionTypes()).contains(InterruptedException.class)
                     && (parameters.contains(Duration.class) || parameters.contains(TimeUnit.class));
-            assertThat(CallPolicy.of(method).hasTimeoutParameter()).isEqualTo(waits);
+            assertThat(CallPolicy.of(method).hasTimeoutParameter())
+                    .isEqualTo(waits || method.getName().equals("receiveAsync"));
         });
     }
 
@@ -103,15 +106,23 @@ class CallPolicyTest {
                         "resume",
                         "pause",
                         "isPaused",
-                        "isStrictlyOrdered");
+                        "isStrictlyOrdered",
+                        "extendAllAsync",
+                        "releaseAllAsync",
+                        "nackAllAsync",
+                        "subscribe",
+                        "subscribeTemporarily",
+                        "subscriptions");
     }
 
-    /** {@link AsyncCall} always retries, so it cannot implement any other policy. */
+    /** {@link AsyncCall} always retries, so it cannot implement a policy that forbids it. */
     @Test
     void asyncMethodsAreRetried() {
         assertThat(METHODS)
                 .filteredOn(method -> method.getReturnType() == CompletableFuture.class)
                 .isNotEmpty()
-                .allMatch(method -> CallPolicy.of(method) == CallPolicy.RETRY);
+                .allMatch(
+                        method -> Set.of(CallPolicy.RETRY, CallPolicy.RETRY_WITHOUT_CODEC, CallPolicy.TIMED_WITH_LEASE)
+                                .contains(CallPolicy.of(method)));
     }
 }

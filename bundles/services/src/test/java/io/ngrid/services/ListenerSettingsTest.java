@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.TemporaryQueue;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +21,7 @@ class ListenerSettingsTest {
     @Test
     void onlyQueueNameIsRequired() {
         assertThat(read(Map.of("ngrid.queue", "orders", "service.id", 7L, "component.name", "worker")))
-                .isEqualTo(new ListenerSettings("orders", ConsumerSettings.DEFAULT));
+                .isEqualTo(new ListenerSettings("orders", null, ConsumerSettings.DEFAULT));
     }
 
     @Test
@@ -71,6 +73,68 @@ class ListenerSettingsTest {
                         .consumer()
                         .retryDelayMax())
                 .isEqualTo(Duration.ofHours(1));
+    }
+
+    @Test
+    void readsASubscription() {
+        assertThat(read(Map.of(
+                        "ngrid.topic",
+                        "orders",
+                        "ngrid.subscription",
+                        "billing",
+                        "ngrid.filter",
+                        "region=eu",
+                        "ngrid.concurrency",
+                        4)))
+                .isEqualTo(new ListenerSettings(
+                        null,
+                        new ListenerSettings.Topic(
+                                "orders",
+                                "billing",
+                                HeaderFilter.parse("region=eu"),
+                                TemporaryQueue.DEFAULT_CAPACITY_BYTES),
+                        ConsumerSettings.DEFAULT.withConcurrency(4)));
+        assertThat(read(Map.of("ngrid.topic", "orders", "ngrid.capacity.bytes", "1MB"))
+                        .topic())
+                .isEqualTo(new ListenerSettings.Topic("orders", null, null, 1 << 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            value = {
+                "queue=q topic=t # ngrid.topic = t is not allowed; allowed: either ngrid.queue or ngrid.topic",
+                "queue=q subscription=s # ngrid.subscription = s is not allowed; allowed: only together with ngrid.topic",
+                "subscription=s # ngrid.subscription = s is not allowed; allowed: only together with ngrid.topic",
+                "queue=q filter=a=b # ngrid.filter = a=b is not allowed; allowed: only together with ngrid.topic",
+                "queue=q capacity.bytes=1M # ngrid.capacity.bytes = 1M is not allowed; allowed: only together with ngrid.topic",
+                "topic=t subscription=s capacity.bytes=1M # set capacity.bytes of the queue t.s instead",
+                "topic=t subscription= # for a temporary subscription, omit the property",
+                "topic=t subscription=a/b # ngrid.subscription = a/b is not allowed",
+                "topic=t subscripton=s # ngrid.subscripton = s is not allowed; allowed: the keys",
+                "topic=t filter=region # ngrid.filter = region is not allowed; allowed: all, or conditions on headers",
+                "topic=topic:t # ngrid.topic = topic:t is not allowed",
+                "topic= # name of a queue, unless ngrid.topic is set"
+            })
+    void wrongCombinationIsExplained(String assignments, String error) {
+        Map<String, String> properties = new java.util.TreeMap<>();
+        for (String assignment : assignments.split(" ", -1)) {
+            String[] sides = assignment.split("=", 2);
+            properties.put("ngrid." + sides[0], sides[1]);
+        }
+        assertThatThrownBy(() -> read(properties))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageStartingWith("com.acme.Worker of bundle")
+                .hasMessageContaining(error);
+    }
+
+    @Test
+    void nameOfTheSubscriptionsQueueMustFit() {
+        assertThatThrownBy(() -> read(Map.of("ngrid.topic", "t".repeat(100), "ngrid.subscription", "s".repeat(28))))
+                .hasMessageContaining("ngrid.subscription = ");
+        assertThat(read(Map.of("ngrid.topic", "t".repeat(100), "ngrid.subscription", "s".repeat(27)))
+                        .topic())
+                .isNotNull();
     }
 
     @ParameterizedTest

@@ -79,7 +79,7 @@ class QueueListenersTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static <T> T fake(Class<?> type, FakeNode.Answers answers) {
+    static <T> T fake(Class<?> type, FakeNode.Answers answers) {
         return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
             return switch (method.getName()) {
                 case "hashCode" -> System.identityHashCode(proxy);
@@ -89,7 +89,7 @@ class QueueListenersTest {
         });
     }
 
-    private static ServiceReference<QueueListener<Object>> reference(Dictionary<String, Object> properties) {
+    static ServiceReference<QueueListener<Object>> reference(Dictionary<String, Object> properties) {
         Bundle bundle = fake(Bundle.class, (method, args) -> switch (method) {
             case "getSymbolicName" -> "com.acme.shop";
             case "getBundleId" -> 12L;

@@ -10,6 +10,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** A real single-node cluster that provides its queues and maps both directly and as service proxies. */
 final class SingleNodeFixture implements AutoCloseable {
@@ -19,25 +20,34 @@ final class SingleNodeFixture implements AutoCloseable {
 
     SingleNodeFixture(Path directory) {
         this.directory = directory;
-        node = start(directory, nodes);
+        startNode();
     }
 
-    private static NGridNode start(Path directory, CurrentNode nodes) {
-        NGridNode node = NGridNodes.start(Timeouts.config()
+    void startNode() {
+        startNode(started -> {});
+    }
+
+    /** Starts a node, and lets an action use it before the services can. */
+    void startNode(Consumer<NGridNode> first) {
+        node = NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(0)
                 .dataDirectory(directory)
                 .durability(Durability.OS)
                 .build());
+        first.accept(node);
         nodes.bind(node, Timeouts.HANG);
-        return node;
+    }
+
+    void stopNode() {
+        nodes.unbind(node);
+        node.close();
     }
 
     /** Restarts the node without draining the workers of the services. */
     void replaceNode() {
-        nodes.unbind(node);
-        node.close();
-        node = start(directory, nodes);
+        stopNode();
+        startNode();
     }
 
     NGridNode node() {

@@ -107,11 +107,16 @@ class ConfigurationPageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Queues, io.ngrid.queue-default.cfg, QueueFile", "Maps, io.ngrid.map-default.cfg, MapFile"})
-    void queueAndMapKeysAgree(String section, String file, String component) throws Exception {
+    @CsvSource({
+        "Queues, io.ngrid.queue-default.cfg, QueueFile",
+        "Topics, , TopicFile",
+        "Maps, io.ngrid.map-default.cfg, MapFile"
+    })
+    void queueTopicAndMapKeysAgree(String section, String file, String component) throws Exception {
         String annotation = "io.ngrid.services." + component + "$Keys";
         Map<String, String> metatype = metatype(annotation);
-        SettingsTable<?> table = section.equals("Queues") ? Settings.QUEUE : Settings.MAP;
+        SettingsTable<?> table = Map.of("Queues", Settings.QUEUE, "Topics", Settings.TOPIC, "Maps", Settings.MAP)
+                .get(section);
 
         assertThat(metatype).as(component).isEqualTo(defaults(table));
         JavaClass keys = new ClassFileImporter().importClass(Class.forName(annotation));
@@ -121,6 +126,9 @@ class ConfigurationPageTest {
                                 .get("description"))
                         .contains(setting.description()));
         assertThat(page(section)).as("docs/configuration.md").isEqualTo(metatype);
+        if (file == null) {
+            return; // no topic exists by default
+        }
         assertThat(file(file, SET_OR_COMMENTED).keySet()).as(file).isEqualTo(metatype.keySet());
         Map<String, String> set = file(file, SET);
         set.remove("name");

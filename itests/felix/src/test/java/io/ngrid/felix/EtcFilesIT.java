@@ -49,10 +49,12 @@ class EtcFilesIT {
             container.configure("io.ngrid.queue~a", Map.of("name", "orders"));
             container.configure("io.ngrid.queue", Map.of("name", "plain"));
             container.configure("io.ngrid.map", Map.of("name", "prices"));
+            container.configure("io.ngrid.topic", Map.of("name", "events"));
 
             container.reference("(ngrid.queue=orders)");
             container.reference("(ngrid.queue=plain)");
             container.reference("(ngrid.map=prices)");
+            container.reference("(ngrid.topic=events)");
         }
     }
 }

@@ -132,6 +132,16 @@ public final class ConfigFile {
     }
 
     /**
+     * Returns whether a key is present.
+     *
+     * @param key the key
+     * @return true even if its value is empty
+     */
+    public boolean has(String key) {
+        return properties.containsKey(key);
+    }
+
+    /**
      * Returns a value exactly as the container delivers it, which is how versions up to 0.2 read it.
      *
      * @param key the key

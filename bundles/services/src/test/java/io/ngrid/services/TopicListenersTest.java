@@ -1,0 +1,304 @@
+package io.ngrid.services;
+
+import static io.ngrid.services.QueueListenersTest.fake;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.ClusterReady;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Durability;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueListener;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.Timeouts;
+import java.nio.file.Path;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+
+/** Topic files, and listener services that name a topic, against a real node. */
+class TopicListenersTest {
+    private static final String MISSED = "(missed)";
+
+    @TempDir
+    Path directory;
+
+    /** The properties of the registered services. */
+    private final List<Object> services = new CopyOnWriteArrayList<>();
+
+    private final List<Probe> probes = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<List<QueueSettings>> queuesWhenReady = new CompletableFuture<>();
+    private volatile NGridNode node;
+    private GridServices grid;
+    private QueueListeners listeners;
+
+    /** A listener service. It blocks in the element {@code slow} until its gate opens. */
+    private final class Probe implements QueueListener<Object> {
+        final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+        final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+        final Hashtable<String, Object> properties = new Hashtable<>(Map.of("ngrid.topic", "orders"));
+        final ServiceReference<QueueListener<Object>> reference = QueueListenersTest.reference(properties);
+        final QueueListeners.Running running;
+
+        Probe(Map<String, String> more) {
+            properties.putAll(more);
+            probes.add(this);
+            running = listeners.addingService(reference);
+        }
+
+        @Override
+        public void onElement(Object element) {
+            events.add(element);
+            if (element.equals("slow")) {
+                gate.join();
+            }
+        }
+
+        @Override
+        public void onMissed() {
+            events.add(MISSED);
+        }
+
+        void set(String key, String value) {
+            properties.put(key, value);
+            listeners.modifiedService(reference, running);
+        }
+
+        void unregister() {
+            gate.complete(true);
+            listeners.removedService(reference, running);
+        }
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        BundleContext context = fake(BundleContext.class, (method, args) -> switch (method) {
+            case "getService" -> probes.get(probes.size() - 1);
+            case "registerService" -> register(args[0], String.valueOf(args[2]));
+            case "ungetService" -> true;
+            default -> null;
+        });
+        grid = new GridServices(context);
+        listeners = new QueueListeners(context, grid);
+    }
+
+    private Object register(Object type, String properties) {
+        if (type == ClusterReady.class) {
+            queuesWhenReady.complete(node.queues());
+        }
+        services.add(properties);
+        return fake(
+                ServiceRegistration.class,
+                (method, args) -> method.equals("unregister") && services.remove(properties));
+    }
+
+    private void startNode() {
+        node = NGridNodes.start(Timeouts.config()
+                .nodeId("node-1")
+                .port(0)
+                .dataDirectory(directory)
+                .durability(Durability.OS)
+                .build());
+        grid.bindNode(node, Map.of(GridServices.OPERATION_TIMEOUT, Timeouts.HANG.toMillis()));
+    }
+
+    private void startWithTopic() {
+        grid.topics().declare(TopicSettings.of("orders", "string"), "orders.cfg");
+        startNode();
+        queuesWhenReady.join();
+    }
+
+    private void stopNode() {
+        grid.unbindNode(node);
+        node.close();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        probes.forEach(Probe::unregister);
+        listeners.deactivate();
+        grid.deactivate();
+        node.close();
+    }
+
+    private DistributedTopic<String> topic() {
+        return node.topic("orders", Codecs.string());
+    }
+
+    private void publishFrom(String region) {
+        topic().publish(region, OfferOptions.NONE.withHeader("region", region));
+    }
+
+    private static QueueSettings subscription(String name, String codec) {
+        return QueueSettings.of(name, codec).with(DeliverySettings.UNSET.withTopic("orders"));
+    }
+
+    @Test
+    void eachInstanceGetsEveryPublicationFromItsRegistrationAndAcrossARestart() throws Exception {
+        startWithTopic();
+        await().forever().until(() -> !node.topics().isEmpty());
+        List<Object> before = List.copyOf(services);
+        List<Probe> both = List.of(new Probe(Map.of()), new Probe(Map.of()));
+        topic().publish("first");
+        grid.unbindNode(node);
+        topic().publish("while unbound");
+        node.close();
+        startNode();
+        topic().publish("last");
+
+        for (Probe probe : both) {
+            assertThat(List.of(probe.events.take(), probe.events.take(), probe.events.take()))
+                    .containsExactly("first", "while unbound", "last");
+        }
+        assertThat(services).as("temporary queues are not services").isEqualTo(before);
+        both.forEach(Probe::unregister);
+        await().forever().until(() -> topic().subscriptions().isEmpty());
+        both.forEach(probe -> assertThat(probe.events).isEmpty());
+    }
+
+    @Test
+    void slowListenerIsNotifiedOfDrops() throws Exception {
+        startWithTopic();
+        Probe probe = new Probe(Map.of("ngrid.capacity.bytes", "150"));
+        topic().publish("slow");
+        assertThat(probe.events.take()).isEqualTo("slow");
+
+        topic().publish("a".repeat(100));
+        topic().publish("b".repeat(100));
+
+        assertThat(probe.events.take()).isEqualTo(MISSED);
+        probe.gate.complete(true);
+        assertThat(probe.events.take()).isEqualTo("b".repeat(100));
+    }
+
+    @Test
+    void listenerThatLosesItsSubscriptionIsNotifiedOnceItHasAnother() throws Exception {
+        startWithTopic();
+        Probe probe = new Probe(Map.of());
+
+        node.deleteQueue(topic().subscriptions().get(0).name(), true);
+
+        assertThat(probe.events.take()).isEqualTo(MISSED);
+        topic().publish("later");
+        assertThat(probe.events.take()).isEqualTo("later");
+    }
+
+    @Test
+    void listenerWaitsForItsTopicWithoutCreatingIt() throws Exception {
+        startNode();
+        queuesWhenReady.join();
+        Probe temporary = new Probe(Map.of());
+        Probe durable = new Probe(Map.of("ngrid.subscription", "billing"));
+        assertThat(node.topics()).isEmpty();
+        assertThat(node.queues()).isEmpty();
+
+        node.createTopic(TopicSettings.of("orders", "string"));
+
+        assertThat(temporary.events.take()).isEqualTo(MISSED);
+        await().forever().until(() -> topic().subscriptions().size() == 2);
+        topic().publish("first");
+        assertThat(temporary.events.take()).isEqualTo("first");
+        assertThat(durable.events.take()).isEqualTo("first");
+    }
+
+    @Test
+    void temporarySubscriptionIsReplacedOnlyIfItsOwnPropertiesChange() throws Exception {
+        startWithTopic();
+        Probe probe = new Probe(Map.of());
+        List<QueueSettings> original = topic().subscriptions();
+
+        probe.set("ngrid.concurrency", "2");
+        publishFrom("us");
+        assertThat(probe.events.take()).isEqualTo("us");
+        assertThat(topic().subscriptions()).isEqualTo(original);
+
+        probe.set("ngrid.filter", "region=eu");
+        assertThat(probe.events.take()).isEqualTo(MISSED);
+        publishFrom("us");
+        publishFrom("eu");
+        assertThat(probe.events.take()).isEqualTo("eu");
+        assertThat(topic().subscriptions()).hasSize(1).isNotEqualTo(original);
+    }
+
+    @Test
+    void durableSubscriptionOutlivesItsListenersAndKeepsTheLastFilter() throws Exception {
+        startWithTopic();
+        Probe first = new Probe(Map.of("ngrid.subscription", "billing", "ngrid.filter", "region=us"));
+        Probe second = new Probe(Map.of("ngrid.subscription", "billing", "ngrid.filter", "region=eu"));
+        second.unregister();
+        stopNode();
+        startNode();
+        publishFrom("us");
+        publishFrom("eu");
+        assertThat(first.events.take()).isEqualTo("eu");
+        first.unregister();
+
+        topic().publish("kept", OfferOptions.NONE.withHeader("region", "eu"));
+        Probe withoutFilter = new Probe(Map.of("ngrid.subscription", "billing"));
+
+        assertThat(withoutFilter.events.take()).isEqualTo("kept");
+        assertThat(topic().subscriptions()).singleElement().satisfies(queue -> {
+            assertThat(queue.name()).isEqualTo("orders.billing");
+            assertThat(queue.deliveries().filter()).isEqualTo(HeaderFilter.parse("region=eu"));
+        });
+    }
+
+    @Test
+    void registrationRecreatesADeletedSubscription() throws Exception {
+        startWithTopic();
+        new Probe(Map.of("ngrid.subscription", "billing")).unregister();
+        node.deleteQueue("orders.billing", true);
+
+        Probe again = new Probe(Map.of("ngrid.subscription", "billing"));
+        topic().publish("first");
+
+        assertThat(again.events.take()).isEqualTo("first");
+    }
+
+    @Test
+    void declaredSubscriptionsExistWithTheirFilesSettingsBeforeTheClusterIsReady() {
+        grid.topics().declare(TopicSettings.of("orders", "string"), "orders.cfg");
+        grid.queues().declare(QueueSettings.of("orders.billing", "string").withCapacity(7), "billing.cfg");
+        grid.queues().declare(subscription("audit", "string"), "audit.cfg");
+        new Probe(Map.of("ngrid.subscription", "billing"));
+
+        startNode();
+
+        assertThat(queuesWhenReady.join())
+                .contains(
+                        subscription("audit", "string"),
+                        subscription("orders.billing", "string").withCapacity(7));
+    }
+
+    @Test
+    void subscriptionFileWithAnotherCodecIsReportedUntilItIsCorrected() {
+        startWithTopic();
+
+        grid.queues().declare(subscription("audit", "bytes"), "audit.cfg");
+        await().forever()
+                .until(() -> services.toString()
+                        .contains("audit.cfg: a topic and its subscriptions must have the same codec"));
+
+        grid.queues().declare(subscription("audit", "string"), "audit.cfg");
+        await().forever()
+                .until(() -> topic().subscriptions().size() == 1
+                        && !services.toString().contains("audit.cfg"));
+    }
+}
