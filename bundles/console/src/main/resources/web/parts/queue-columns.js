@@ -67,7 +67,11 @@ const OLDEST = figure("Oldest", "oldestMillis", "optional", (value) => (value > 
 /** @type {SortableColumn<Queue>[]} */
 export const SUBSCRIPTION_COLUMNS = [
   NAME,
-  { title: "Filter", kind: "prose secondary", cell: ({ filter }) => (filter ? h("span.mono", null, filter) : faint("all")) },
+  {
+    title: "Filter",
+    kind: "prose secondary",
+    cell: ({ filter }) => (filter ? h("span.mono", null, filter) : faint("all")),
+  },
   SIZE,
   figure("Dead", "dead", "secondary"),
   figure("Dropped", "dropped", "secondary"),

@@ -261,7 +261,8 @@ public interface NodeMXBean {
     @Description("Loads one queue of a backup into the running cluster. Returns a summary.")
     String restoreQueue(
             @Description("A backup, or the data directory of a stopped node, on the node's machine.") String directory,
-            @Description("Name of the queue in the backup.") String queue,
+            @Description("Name of the queue in the backup, or topic:NAME for a topic and its subscriptions.")
+                    String queue,
             @Description("Name of the queue to load it into; empty to keep the name.") String newName,
             @Description("What to do if a target is not empty: 'fail', which changes nothing, or 'append'.")
                     String ifNotEmpty);

@@ -21,7 +21,7 @@ public final class RestoreCommand extends NodeCommand {
             description = "The backup, or the data directory of a node that is not running")
     private String directory;
 
-    @Option(name = "--queue", description = "Restore only this queue")
+    @Option(name = "--queue", description = "Restore only this queue, or with topic:NAME a topic and its subscriptions")
     private @Nullable String queue;
 
     @Option(name = "--map", description = "Restore only this map")

@@ -179,6 +179,17 @@ class TopicManagementTest {
     }
 
     @Test
+    void namesTheTopicOfASubscriptionAtItsMemoryShare() {
+        topics.subscribe("orders", "slow", Map.of());
+        fillMemory(i -> OfferOptions.NONE.withOrderingKey("key-" + i));
+
+        assertThat(findings("queue-memory")).singleElement().satisfies(finding -> {
+            assertThat(finding.name()).isEqualTo("orders.slow");
+            assertThat(finding.advice()).contains("publications of topic orders are rejected");
+        });
+    }
+
+    @Test
     void namesATopicWhoseKeysFillTheMemory() {
         fillMemory(i -> OfferOptions.NONE.withDeduplicationKey("key-" + i));
 
