@@ -91,7 +91,8 @@ final class TopicCommands {
 
     private static boolean exists(NGridNode node, String queue) {
         try {
-            return node.queue(queue, Codecs.string()).size() >= 0;
+            var unused = node.queue(queue, Codecs.string()).size();
+            return true;
         } catch (ConfigurationException deleted) {
             return false;
         }

@@ -167,7 +167,7 @@ public record ExpiryIndex(
         long newDeadline = after == null ? DeliveryRecord.NO_DEADLINE : after.deadline();
         return changed(any.settings().name(), oldDeadline, newDeadline, heldIn(after) - heldIn(before))
                 .keysChanged(any.settings().name(), before, after)
-                .with(memory.changed(any.settings().name(), before, after));
+                .with(memory.changed(before, after));
     }
 
     @SuppressWarnings("ReferenceEquality") // all instances are equal

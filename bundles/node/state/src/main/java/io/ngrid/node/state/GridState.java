@@ -351,7 +351,7 @@ public record GridState(
         return !used;
     }
 
-    /** The estimated heap usage of the element state of all queues, and the queues that use much of it. */
+    /** The estimated heap usage of the element state of all queues. */
     public QueueMemory queuesMemory() {
         return expiry.memory();
     }

@@ -16,7 +16,7 @@ public record QueueMemory(long bytes) {
 
     static final QueueMemory NONE = new QueueMemory(0);
 
-    QueueMemory changed(String name, @Nullable QueueState before, @Nullable QueueState after) {
+    QueueMemory changed(@Nullable QueueState before, @Nullable QueueState after) {
         long from = before == null ? 0 : before.memoryBytes();
         long to = after == null ? 0 : after.memoryBytes();
         return from == to ? this : new QueueMemory(bytes + to - from);
