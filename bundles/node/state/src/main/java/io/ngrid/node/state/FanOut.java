@@ -95,7 +95,7 @@ public final class FanOut {
     private static List<QueueState> matching(List<QueueState> subscriptions, Action publication) {
         Map<String, String> headers = publication instanceof QueueAction.OfferWith offer
                 ? Envelope.of(offer.element()).headers()
-                : Map.of();
+                : Envelope.NONE.headers();
         List<QueueState> matching = new ArrayList<>(subscriptions);
         matching.removeIf(subscription -> !Publications.matches(subscription, headers));
         return matching;

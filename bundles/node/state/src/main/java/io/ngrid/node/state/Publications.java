@@ -63,7 +63,7 @@ public final class Publications {
     Result publish(QueueState topic, PackedBodies elements, long delay) {
         Result rejection = copy(
                 topic,
-                Map.of(),
+                Envelope.NONE.headers(),
                 elements.count(),
                 elements.bytes(),
                 delay,
