@@ -31,23 +31,11 @@ final class DeliveryMonitor {
     static final String DEAD_LETTERS = QUEUE + ".dlq";
 
     private static final long RESOLUTION_NANOS = 10_000_000;
-    private static final long GRACE_NANOS = 5_000_000_000L;
 
     /** A consumer's hold on an element. A queue and its dead-letter queue number their receipts independently. */
     private record Lease(String queue, long receipt, long end) {
         boolean isOf(DeliveryRef delivery) {
             return queue.equals(delivery.queue()) && receipt == delivery.receipt();
-        }
-    }
-
-    /** Deadlines after its start do not take effect before its end [Q8]. */
-    private record Grace(long start, long end) {
-        Grace restarted(long before, long now) {
-            return new Grace(before < end ? start : before, now + GRACE_NANOS);
-        }
-
-        long earliestEffect(long deadline) {
-            return deadline > start ? Math.max(deadline, end) : deadline;
         }
     }
 
@@ -67,8 +55,8 @@ final class DeliveryMonitor {
     private long redriven;
     private long lastFirstDelivery;
     private long time;
-    private Grace leaseGrace = new Grace(0, 0);
-    private Grace ttlGrace = new Grace(0, 0);
+    private Grace leaseGrace = Grace.NONE;
+    private Grace ttlGrace = Grace.NONE;
     private boolean disabled;
 
     DeliveryMonitor(InvariantMonitor monitor) {
@@ -262,7 +250,7 @@ final class DeliveryMonitor {
 
     /** Whether a TTL must have expired by now. */
     boolean mustHaveExpired(long end) {
-        return time >= Math.max(end, ttlGrace.end);
+        return time >= Math.max(end, ttlGrace.end());
     }
 
     private void require(boolean condition, String rule, java.util.function.Supplier<String> message) {

@@ -29,6 +29,7 @@ final class InvariantMonitor {
     final BoundedQueueMonitor boundedQueue = new BoundedQueueMonitor(this);
     final ElementMonitor elements = new ElementMonitor(this);
     final KeyMonitor keys = new KeyMonitor(this);
+    final MessagingMonitor messaging = new MessagingMonitor(this);
     final LockMonitor locks = new LockMonitor(this);
     final TtlMapMonitor ttlMap = new TtlMapMonitor(this);
     final StateMonitor states = new StateMonitor(this);

@@ -73,6 +73,8 @@ record Plan(
 
     private static final long LAST_SEED_WITHOUT_BUDGETS = 25_000;
 
+    private static final long LAST_SEED_WITHOUT_TOPICS = 26_000;
+
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
     /** Derives the plan from a seed and the options that override it. */
@@ -148,6 +150,14 @@ record Plan(
     /** Whether the memory budget is small, and one queue exhausts it. */
     boolean hasGreedyQueue() {
         return seed > LAST_SEED_WITHOUT_BUDGETS && seed % 3 == 0 && hasKeysAndLocks();
+    }
+
+    /**
+     * Whether clients also use topics, priorities and the other options of level 10. Their model assumes that an entry processes all due
+     * deadlines, and a greedy queue can have more than the 1,000 that it may process [Q7].
+     */
+    boolean hasMessaging() {
+        return seed > LAST_SEED_WITHOUT_TOPICS && hasKeysAndLocks() && !hasGreedyQueue();
     }
 
     Durability durability() {

@@ -5,6 +5,7 @@ import io.ngrid.testkit.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +178,17 @@ public final class Simulate {
             } catch (RuntimeException | Error e) {
                 e.printStackTrace();
                 outcome = new Simulation.Outcome(
-                        seed, 0, 0, 0, 0, ElectionStats.Sample.NONE, 0, "[simulator]", String.valueOf(e), List.of());
+                        seed,
+                        0,
+                        0,
+                        0,
+                        0,
+                        ElectionStats.Sample.NONE,
+                        Set.of(),
+                        0,
+                        "[simulator]",
+                        String.valueOf(e),
+                        List.of());
             }
             add(outcome);
         }

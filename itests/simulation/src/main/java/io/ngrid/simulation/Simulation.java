@@ -52,6 +52,7 @@ public final class Simulation {
      * @param operations number of calls made
      * @param answered number of calls with a definite result
      * @param elections election statistics
+     * @param cases the cases of topics, priorities and expiry that occurred
      * @param digest digest of the whole trace
      * @param rule the violated rule, or null
      * @param message description of the violation, or null
@@ -64,6 +65,7 @@ public final class Simulation {
             long operations,
             long answered,
             ElectionStats.Sample elections,
+            Set<MessagingCase> cases,
             long digest,
             @Nullable String rule,
             @Nullable String message,
@@ -80,6 +82,7 @@ public final class Simulation {
     private final @Nullable ConsumerWorkload consumers;
     private final @Nullable KeyWorkload keys;
     private final @Nullable GreedyWorkload greedy;
+    private final @Nullable MessagingWorkload messaging;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -127,6 +130,9 @@ public final class Simulation {
         consumers =
                 plan.variations().contains(Variation.CONSUMERS) ? new ConsumerWorkload(cluster, plan, recorder) : null;
         keys = plan.hasKeysAndLocks() && !options.noKeysAndLocks() ? new KeyWorkload(cluster, plan, recorder) : null;
+        messaging = plan.hasMessaging() && !options.noKeysAndLocks()
+                ? new MessagingWorkload(cluster, plan, recorder)
+                : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -176,6 +182,7 @@ public final class Simulation {
                 recorder.calls(),
                 recorder.answered(),
                 elections,
+                Set.copyOf(cluster.monitor().messaging.cases),
                 cluster.trace().digest(),
                 violation == null ? null : violation.rule(),
                 violation == null ? null : violation.getMessage(),
@@ -208,6 +215,9 @@ public final class Simulation {
         }
         if (greedy != null) {
             greedy.start();
+        }
+        if (messaging != null) {
+            messaging.start();
         }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
@@ -350,6 +360,9 @@ public final class Simulation {
         if (greedy != null) {
             greedy.stop();
         }
+        if (messaging != null) {
+            messaging.stop();
+        }
         await(
                 "[S4]",
                 "all pending calls complete, " + workload.pending() + " are in flight",
@@ -357,7 +370,15 @@ public final class Simulation {
                 () -> workload.pending() == 0
                         && (consumers == null || consumers.pending() == 0)
                         && (keys == null || keys.pending() == 0)
-                        && (greedy == null || greedy.pending() == 0));
+                        && (greedy == null || greedy.pending() == 0)
+                        && (messaging == null || messaging.pending() == 0));
+        if (messaging != null) {
+            await(
+                    "[Q39]",
+                    "all temporary queues and times to live expire without any call",
+                    20 * SECOND,
+                    cluster.monitor().messaging::hasAllExpired);
+        }
         if (consumers != null) {
             await("[Q7]", "every lease and delay expires", 20 * SECOND, consumers::isIdle);
         }

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,10 @@ final class StateMonitor implements LogMonitor.CommitListener {
     private final InvariantMonitor monitor;
     private final ReasonMonitor reasons;
     private final List<GridState> states = new ArrayList<>(List.of(GridState.EMPTY));
+
+    /** The fingerprints of {@link #states}, each of which is compared with all nodes. */
+    private final IdentityHashMap<GridState, Long> fingerprints = new IdentityHashMap<>();
+
     private final Map<Element, Long> values = new HashMap<>();
     private final Map<Long, Long> writtenAt = new HashMap<>();
     private final Map<Long, Long> takenAt = new HashMap<>();
@@ -50,6 +55,9 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     private final Set<Long> lostValues = new HashSet<>();
     private final Set<String> operations = new HashSet<>();
+
+    /** Operations that count as executed with an empty result, whatever their queue holds when a copy reaches the log. */
+    private final Set<String> servedAsReads = new HashSet<>();
 
     StateMonitor(InvariantMonitor monitor) {
         this.monitor = monitor;
@@ -64,6 +72,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
         try {
             monitor.deliveries.beforeApply(entry);
             monitor.keys.beforeApply(entry);
+            monitor.messaging.beforeApply(entry);
             monitor.locks.beforeApply(entry);
             monitor.boundedQueue.beforeApply(entry.time());
             monitor.ttlMap.beforeApply(entry.index(), entry.time());
@@ -79,6 +88,13 @@ final class StateMonitor implements LogMonitor.CommitListener {
                         writtenAt.putIfAbsent(value, entry.index());
                     }));
             Command command = entry.kind() == EntryKind.COMMAND ? CommandCodec.decode(entry.payload()) : null;
+            if (command instanceof Command.Execute execute) {
+                execute.readEmpty().forEach(sequence -> servedAsReads.add(execute.session() + "/" + sequence));
+            } else if (command instanceof Command.Batch batch) {
+                batch.readEmpty().forEach(sequence -> servedAsReads.add(batch.session() + "/" + sequence));
+            } else if (command instanceof Command.DropElements drop) {
+                monitor.messaging.dropped(drop.queue());
+            }
             if (command instanceof Command.Execute execute && applied.outcome() instanceof Outcome.Executed executed) {
                 executed(entry.index(), execute.action(), executed.result());
                 answered(execute.session() + "/" + execute.sequence(), execute.action(), executed.result());
@@ -91,6 +107,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 reasons.afterApply(applied);
                 monitor.elements.afterApply(applied.state());
                 monitor.keys.afterApply(applied.state());
+                monitor.messaging.afterApply(applied.state());
                 monitor.locks.afterApply(applied.state());
             }
         } catch (RuntimeException e) {
@@ -100,6 +117,12 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
+        if (monitor.messaging.concerns(action)) {
+            if (operations.add(operation) && !servedAsReads.contains(operation)) {
+                monitor.messaging.executed(action, result);
+            }
+            return;
+        }
         if (KeyMonitor.concerns(action) || LockMonitor.concerns(action)) {
             if (operations.add(operation)) {
                 if (KeyMonitor.concerns(action)) {
@@ -209,7 +232,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
         if (index < states.size()) {
             GridState expected = states.get((int) index);
             monitor.require(
-                    fingerprint(state) == fingerprint(expected)
+                    fingerprint(state) == fingerprints.computeIfAbsent(expected, StateMonitor::fingerprint)
                             && (!deep
                                     || state.equals(expected)
                                             && state.hashCode() == expected.hashCode()

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,23 @@ class SimulationTest {
     @Tag("slow")
     void seedsWithPersistentFaultPass() throws InterruptedException {
         assertThat(Simulate.run("--seeds", "161-200", "--lasting")).isTrue();
+    }
+
+    /** Runs only as many seeds as it takes. */
+    @Test
+    @Tag("slow")
+    void seedsWithTopicsPassAndReachEveryCase() {
+        Set<MessagingCase> missing = EnumSet.allOf(MessagingCase.class);
+        for (long seed = 26_001; seed <= 26_200 && !missing.isEmpty(); seed++) {
+            if (Plan.of(seed, Options.any()).hasMessaging()) {
+                Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
+                assertThat(outcome.rule())
+                        .as("seed %d: %s", seed, outcome.message())
+                        .isNull();
+                missing.removeAll(outcome.cases());
+            }
+        }
+        assertThat(missing).isEmpty();
     }
 
     @ParameterizedTest

@@ -24,15 +24,19 @@ record Detection(long seed, String violation) {
      * Runs a compiled mutant until a seed violates a rule.
      *
      * @param directory the compiled mutant
+     * @param expected the start of the violation; others are ignored
      * @param first the seed to try first
      * @param seeds how many seeds to try afterwards, starting at 1, or at 1,001 if the first is above 1,000
      */
-    static Optional<Detection> find(Path directory, long first, long seeds) throws ReflectiveOperationException {
+    static Optional<Detection> find(Path directory, String expected, long first, long seeds)
+            throws ReflectiveOperationException {
         LongFunction<String> run = Mutant.load(directory, SeedRun.class);
         for (long next = 0; next <= seeds; next++) {
             long seed = next == 0 ? first : first - first % BLOCK + next;
             String violation = run.apply(seed);
-            if (!violation.isEmpty() && !violation.startsWith(Finding.Kind.UNDECIDED.name())) {
+            if (!violation.isEmpty()
+                    && violation.startsWith(expected)
+                    && !violation.startsWith(Finding.Kind.UNDECIDED.name())) {
                 return Optional.of(new Detection(seed, violation));
             }
         }

@@ -74,6 +74,13 @@ public final class Mutants {
             Map.entry("111", 25_002L),
             Map.entry("112", 25_002L),
             Map.entry("113", 25_002L),
+            Map.entry("150", 26_002L),
+            Map.entry("151", 26_008L),
+            Map.entry("152", 26_002L),
+            Map.entry("153", 26_002L),
+            Map.entry("154", 26_005L),
+            Map.entry("155", 26_009L),
+            Map.entry("156", 26_002L),
             Map.entry("80", 1_001L),
             Map.entry("81", 1_002L),
             Map.entry("82", 1_017L),
@@ -84,6 +91,16 @@ public final class Mutants {
             Map.entry("87", 80L),
             Map.entry("49", 8L),
             Map.entry("51", 3L));
+
+    /** For some mutants, the start of the violation that must detect them. Another one would not show that this check works. */
+    static final Map<String, String> DETECTED_AS = Map.of(
+            "150", "[Q36] all or none",
+            "151", "[Q36] one order",
+            "152", "[Q38]",
+            "153", "[Q39]",
+            "154", "[Q41]",
+            "155", "[Q37]",
+            "156", "[Q40]");
 
     public static final List<Mutant> ALL = List.of(
             Mutant.of("1", "no fsync after a vote", STORAGE + "file/SlotFile.java", """
@@ -406,8 +423,8 @@ public final class Mutants {
                     "63",
                     "a failed atomic step is not rolled back",
                     STATE + "CompositeExecution.java",
-                    "execution.rollBack(before);",
-                    ""),
+                    "execution.rollBack(before);\n            return failure;",
+                    "return failure;"),
             Mutant.of(
                     "64",
                     "a producer's result is forgotten",
@@ -443,9 +460,9 @@ public final class Mutants {
             Mutant.of(
                             "68",
                             "a returned element moves to the tail",
-                            STATE + "DeliveryExecution.java",
-                            "Long.MAX_VALUE : queue.readyFrom(0);",
-                            "Long.MAX_VALUE : queue.readyFrom(queue.head() < queue.tail() ? queue.head() : 0);")
+                            STATE + "Receives.java",
+                            "after.nextToDeliver()",
+                            "after.readyFrom(after.head() < after.tail() ? after.head() : 0)")
                     .and(STATE + "queue/QueueState.java", "long head() {", "public long head() {"),
             Mutant.of(
                             "69",
@@ -584,8 +601,53 @@ public final class Mutants {
                     "113",
                     "the memory budget is not checked",
                     STATE + "MemoryLimits.java",
-                    "return ample ? null : budget.rejection(state, footprint, action.bytes());",
+                    "return ample ? null : budget.rejection(state, footprint, action, toEmpty);",
                     "return null;"),
+            Mutant.of(
+                    "150",
+                    "a refused publication stays in the subscriptions that had room",
+                    STATE + "Publications.java",
+                    "execution.rollBack(before);",
+                    ""),
+            Mutant.of(
+                    "151",
+                    "a temporary subscription gets a batch in reverse order",
+                    STATE + "Publications.java",
+                    "queues.append(subscription, elements, delay)",
+                    "queues.append(subscription, !subscription.isTemporary() ? elements : PackedBodies.of("
+                            + "java.util.stream.IntStream.range(0, elements.count())"
+                            + ".mapToObj(i -> elements.get(elements.count() - 1 - i)).toList()), delay)"),
+            Mutant.of(
+                    "152",
+                    "a returned element loses its priority",
+                    STATE + "DeliveryExecution.java",
+                    ": record.ready(attempts));",
+                    ": record.ready(attempts).with(io.ngrid.node.state.queue.ElementOptions.of("
+                            + "attempts > 0 ? 4 : record.options().priority(), record.options().expires())));"),
+            Mutant.of(
+                    "153",
+                    "an element does not expire while its ordering key blocks it",
+                    STATE + "queue/DeliveryRecord.java",
+                    "status == Status.IN_FLIGHT ? NO_DEADLINE : options.expires()",
+                    "status == Status.IN_FLIGHT || status == Status.BLOCKED ? NO_DEADLINE : options.expires()"),
+            Mutant.of(
+                    "154",
+                    "the later deliveries of a key stay valid when an element is returned",
+                    STATE + "DeliveryExecution.java",
+                    "leased.withoutFollowers(sequence, record)",
+                    "leased"),
+            Mutant.of(
+                    "155",
+                    "downtime shortens the lease of a temporary queue",
+                    STATE + "DowntimeExecution.java",
+                    "queue.ownerDeadline() + bridged",
+                    "queue.ownerDeadline()"),
+            Mutant.of(
+                    "156",
+                    "a chosen element overtakes others in a strict queue",
+                    STATE + "Receives.java",
+                    "!queue.isStrict() || after.readyFrom(0) == sequence",
+                    "true"),
             Mutant.of(
                     "100",
                     "the reason of a removed dead letter stays on disk",

@@ -46,7 +46,11 @@ class MutantsTest {
                 Path mutantDirectory = directory.resolve(mutant.number());
                 runs.put(mutant, workers.submit(() -> {
                     mutant.compile(mutantDirectory);
-                    return Detection.find(mutantDirectory, Mutants.FOUND_BY.getOrDefault(mutant.number(), 1L), SEEDS);
+                    return Detection.find(
+                            mutantDirectory,
+                            Mutants.DETECTED_AS.getOrDefault(mutant.number(), ""),
+                            Mutants.FOUND_BY.getOrDefault(mutant.number(), 1L),
+                            SEEDS);
                 }));
             }
             List<Mutant> survivors = new ArrayList<>();

@@ -1,0 +1,39 @@
+package io.ngrid.simulation;
+
+/** The situations that the checks of [Q36] to [Q41] are written for. A test requires that each of them occurs. */
+public enum MessagingCase {
+    PUBLISHED_TO_SEVERAL,
+    PUBLISHED_IN_BATCH,
+    PUBLISHED_IN_STEP,
+    PUBLICATION_FILTERED,
+    PUBLICATION_REPEATED,
+    PUBLICATION_REFUSED,
+    /** A batch or an atomic step failed after one of its parts had succeeded. */
+    PARTS_UNDONE,
+    SUBSCRIPTION_DELETED,
+    DURABLE_DROPPED,
+    TEMPORARY_DROPPED,
+    /** A temporary subscription had no element that it could drop. */
+    TEMPORARY_MISSED,
+    TEMPORARY_RENEWED_BY_NEXT_LEADER,
+    TEMPORARY_SURVIVED_DOWNTIME,
+    TEMPORARY_EXPIRED,
+    PRIORITY_OVERTOOK,
+    PRIORITY_AFTER_RETURN,
+    PRIORITY_AFTER_REDRIVE,
+    PRIORITY_BLOCKED_BY_KEY,
+    PRIORITY_IGNORED_IF_STRICT,
+    EXPIRED_WHILE_READY,
+    EXPIRED_WHILE_BLOCKED,
+    EXPIRED_WHEN_RETURNED,
+    EXPIRED_AFTER_ATTEMPT,
+    CHOSEN_LEASED,
+    CHOSEN_NOT_READY,
+    CHOSEN_OUT_OF_STRICT_ORDER,
+    FOLLOWER_LEASED,
+    FOLLOWER_ENDED_BY_RETURN,
+    FOLLOWER_ENDED_BY_LEASE_EXPIRY,
+    FOLLOWER_RETURNED,
+    FOLLOWER_ACKNOWLEDGED_FIRST,
+    REFUSED_BELOW_LEVEL
+}

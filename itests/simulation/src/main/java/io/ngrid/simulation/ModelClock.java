@@ -1,0 +1,47 @@
+package io.ngrid.simulation;
+
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.LogEntry;
+
+/** The log time of the current entry, and the rules for when a deadline takes effect [Q7] [Q8]. */
+final class ModelClock {
+    private static final long RESOLUTION_NANOS = 10_000_000;
+
+    private long now;
+    private Grace leases = Grace.NONE;
+    private Grace timers = Grace.NONE;
+
+    /** Advances to an entry, and returns the downtime that it bridges [T5]. */
+    long advance(LogEntry entry, boolean hasGracePeriods) {
+        long bridged = Math.min(EpochStart.bridgedBy(entry), entry.time() - now);
+        if (entry.kind() == EntryKind.NO_OP && hasGracePeriods) {
+            leases = leases.restarted(now, entry.time());
+            timers = EpochStart.isPlanned(entry) ? timers : timers.restarted(now, entry.time());
+        }
+        now = entry.time();
+        return Math.max(0, bridged);
+    }
+
+    long now() {
+        return now;
+    }
+
+    long after(long nanos) {
+        return (now + nanos + RESOLUTION_NANOS - 1) / RESOLUTION_NANOS * RESOLUTION_NANOS;
+    }
+
+    /** For leases and deduplication windows. */
+    boolean hasLeaseEnded(long end) {
+        return now >= leases.earliestEffect(end);
+    }
+
+    /** For delays and times to live. */
+    boolean hasTimerEnded(long end) {
+        return now >= timers.earliestEffect(end);
+    }
+
+    boolean processesDeadlines() {
+        return now >= timers.end();
+    }
+}

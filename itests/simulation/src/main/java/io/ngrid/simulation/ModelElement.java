@@ -1,0 +1,70 @@
+package io.ngrid.simulation;
+
+import io.ngrid.api.OfferOptions;
+import org.jspecify.annotations.Nullable;
+
+/** An element of a {@link ModelQueue}. */
+final class ModelElement {
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** A value with the options that its producer chose, and the size of its body. */
+    record Content(long value, OfferOptions options, int bytes) {}
+
+    final long sequence;
+    final Content content;
+
+    /** The end of its time to live. */
+    long expires = NEVER;
+
+    /** The end of its delay, or 0. */
+    long due;
+
+    /** The receipt of its lease, or 0. */
+    long receipt;
+
+    long leaseEnd;
+    int attempts;
+    boolean blocked;
+    boolean redriven;
+
+    ModelElement(long sequence, Content content) {
+        this.sequence = sequence;
+        this.content = content;
+    }
+
+    ModelElement copy() {
+        ModelElement copy = new ModelElement(sequence, content);
+        copy.expires = expires;
+        copy.due = due;
+        copy.receipt = receipt;
+        copy.leaseEnd = leaseEnd;
+        copy.attempts = attempts;
+        copy.blocked = blocked;
+        copy.redriven = redriven;
+        return copy;
+    }
+
+    @Nullable
+    String key() {
+        return content.options().orderingKey().orElse(null);
+    }
+
+    int priority() {
+        return content.options().priority();
+    }
+
+    boolean isInFlight() {
+        return receipt != 0;
+    }
+
+    boolean isReady() {
+        return !blocked && !isInFlight() && due == 0;
+    }
+
+    @Override
+    public String toString() {
+        return sequence + "(" + (isInFlight() ? "in flight" : blocked ? "blocked" : due == 0 ? "ready" : "waiting")
+                + ", priority " + priority() + (key() == null ? "" : ", " + key())
+                + (expires == NEVER ? "" : ", expires " + expires) + (redriven ? ", redriven" : "") + ")";
+    }
+}
