@@ -9,6 +9,8 @@ import io.ngrid.spi.settings.RefusedFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ final class GridObjects<S> {
     private final Runnable refresh;
     private final RefusedFiles refused;
     private final Map<String, GridObject<S>> objects = new ConcurrentSkipListMap<>();
+    private final Queue<GridObject<S>> unsupported = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean retryPending = new AtomicBoolean();
     private final AtomicBoolean recheckPending = new AtomicBoolean();
 
     /**
@@ -67,6 +71,10 @@ final class GridObjects<S> {
                 .filter(GridObject::isDeclared)
                 .map(GridObject::name)
                 .toList();
+    }
+
+    boolean isAnyInCluster() {
+        return objects.values().stream().anyMatch(GridObject::isInCluster);
     }
 
     /** Whether a declared topic or subscription has yet to be created. */
@@ -130,7 +138,11 @@ final class GridObjects<S> {
             try {
                 kind.create(node, settings);
                 if (!kind.list(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
-                    object.resetProposal();
+                    if (kind.topic(settings) == null) {
+                        object.resetProposal();
+                    } else { // its topic's retries cause a refresh every second, and each proposal logs a warning
+                        unsupported.add(object);
+                    }
                     recheckLater();
                 }
             } catch (ConfigurationException e) {
@@ -150,7 +162,7 @@ final class GridObjects<S> {
             } catch (NGridException e) {
                 LOG.debug("{} {} is not created yet: {}", kind.label(), object.name(), e.getMessage());
                 object.resetProposal();
-                proposals.scheduleRetry(refresh);
+                retryLater();
             }
         });
     }
@@ -161,11 +173,28 @@ final class GridObjects<S> {
         recheckLater();
     }
 
+    /** Lets the next refresh propose the subscriptions again that the cluster did not support. */
+    void retryUnsupported() {
+        for (GridObject<S> object = unsupported.poll(); object != null; object = unsupported.poll()) {
+            object.resetProposal();
+        }
+    }
+
+    private void retryLater() {
+        if (retryPending.compareAndSet(false, true)) {
+            proposals.scheduleRetry(() -> {
+                retryPending.set(false);
+                refresh.run();
+            });
+        }
+    }
+
     /** One refresh serves all objects, and each proposal that it repeats may ask for the next. */
     private void recheckLater() {
         if (recheckPending.compareAndSet(false, true)) {
             proposals.scheduleRecheck(() -> {
                 recheckPending.set(false);
+                retryUnsupported();
                 refresh.run();
             });
         }

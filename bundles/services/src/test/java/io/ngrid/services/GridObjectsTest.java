@@ -3,6 +3,7 @@ package io.ngrid.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.settings.RefusedFiles;
@@ -87,6 +88,22 @@ class GridObjectsTest {
         orders.refreshFrom(node, null);
 
         assertThat(orders.isInCluster()).isTrue();
+    }
+
+    /** Below the feature level of topics, the node creates the queue without its topic, and warns each time. */
+    @Test
+    void unsupportedSubscriptionIsNotProposedAtEveryRefresh() {
+        full.set(false);
+        QueueSettings plain = QueueSettings.of("audit", "string");
+        node.queues.add(plain);
+        queues.declare(plain.with(DeliverySettings.UNSET.withTopic("orders")), "audit.cfg");
+        refresh();
+        refresh();
+        assertThat(node.calls).hasSize(1);
+
+        queues.retryUnsupported();
+        refresh();
+        assertThat(node.calls).hasSize(2);
     }
 
     @Test
