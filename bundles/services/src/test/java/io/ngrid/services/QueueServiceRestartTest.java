@@ -118,7 +118,7 @@ class QueueServiceRestartTest {
 
         List<OfferResult> results = queue.offerAll(List.of("same", "same", "last"), element -> {
             asked.add(element);
-            if (element.equals("last")) {
+            if (asked.size() == 3) {
                 fixture.replaceNode(); // the call then finds its node closed
             }
             return OfferOptions.NONE.withDeduplicationKey("key-" + asked.size());

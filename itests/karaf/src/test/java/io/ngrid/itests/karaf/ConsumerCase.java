@@ -5,7 +5,12 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotSame;
 import static org.junit.Assert.assertTrue;
 
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueListener;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +60,33 @@ public class ConsumerCase extends KarafTestSupport {
         assertNotSame(old.getClass(), refreshed.getClass());
         assertEquals("1", refreshed.apply("activations"));
         assertEquals("ben:4", refreshed.apply("poll 20000"));
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    public void listenerSubscribesToTheTopicOfAFile() throws Exception {
+        Path file = Path.of(System.getProperty("karaf.etc"), "io.ngrid.topic-news.cfg");
+        Files.writeString(file, "name = news\ndedup.window = 1h\n");
+        DistributedTopic<String> news =
+                getOsgiService(DistributedTopic.class, "(ngrid.topic=news)", Containers.TIMEOUT.toMillis());
+        List<String> handled = new CopyOnWriteArrayList<>();
+        QueueListener<String> listener = handled::add;
+        ServiceRegistration<?> service = bundleContext.registerService(
+                QueueListener.class,
+                listener,
+                new Hashtable<>(
+                        Map.of("ngrid.topic", "news", "ngrid.subscription", "eu", "ngrid.filter", "region=eu")));
+        await("the subscription")
+                .atMost(Containers.TIMEOUT)
+                .until(() -> news.subscriptions().size() == 1);
+
+        news.publish("elsewhere");
+        news.publish("here", OfferOptions.NONE.withHeader("region", "eu"));
+
+        await("the listener").atMost(Containers.TIMEOUT).until(() -> handled.equals(List.of("here")));
+        service.unregister();
+        Files.delete(file);
+        getOsgiService(NGridNode.class).deleteTopic("news", true);
     }
 
     @Test
