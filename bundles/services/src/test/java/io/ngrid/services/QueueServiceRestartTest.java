@@ -51,7 +51,7 @@ class QueueServiceRestartTest {
         assertThat(cancelledOnNode.cancel(false)).isTrue();
 
         fixture.stopNode();
-        await().forever().until(() -> cancelledWithoutNode.cancel(false));
+        await().atMost(Timeouts.HANG).until(() -> cancelledWithoutNode.cancel(false));
         fixture.startNode();
         queue.offer("a", OfferOptions.NONE.withPriority(7).withTimeToLive(LEASE));
 

@@ -153,7 +153,7 @@ class TopicListenersTest {
     @Test
     void eachInstanceGetsEveryPublicationFromItsRegistrationAndAcrossARestart() throws Exception {
         startWithTopic();
-        await().forever().until(() -> !node.topics().isEmpty());
+        await().atMost(Timeouts.HANG).until(() -> !node.topics().isEmpty());
         List<Object> before = List.copyOf(services);
         List<Probe> both = List.of(new Probe(Map.of()), new Probe(Map.of()));
         topic().publish("first");
@@ -169,7 +169,7 @@ class TopicListenersTest {
         }
         assertThat(services).as("temporary queues are not services").isEqualTo(before);
         both.forEach(Probe::unregister);
-        await().forever().until(() -> topic().subscriptions().isEmpty());
+        await().atMost(Timeouts.HANG).until(() -> topic().subscriptions().isEmpty());
         both.forEach(probe -> assertThat(probe.events).isEmpty());
     }
 
@@ -212,7 +212,7 @@ class TopicListenersTest {
         node.createTopic(TopicSettings.of("orders", "string"));
 
         assertThat(temporary.events.take()).isEqualTo(MISSED);
-        await().forever().until(() -> topic().subscriptions().size() == 2);
+        await().atMost(Timeouts.HANG).until(() -> topic().subscriptions().size() == 2);
         topic().publish("first");
         assertThat(temporary.events.take()).isEqualTo("first");
         assertThat(durable.events.take()).isEqualTo("first");
@@ -292,12 +292,12 @@ class TopicListenersTest {
         startWithTopic();
 
         grid.queues().declare(subscription("audit", "bytes"), "audit.cfg");
-        await().forever()
+        await().atMost(Timeouts.HANG)
                 .until(() -> services.toString()
                         .contains("audit.cfg: a topic and its subscriptions must have the same codec"));
 
         grid.queues().declare(subscription("audit", "string"), "audit.cfg");
-        await().forever()
+        await().atMost(Timeouts.HANG)
                 .until(() -> topic().subscriptions().size() == 1
                         && !services.toString().contains("audit.cfg"));
     }

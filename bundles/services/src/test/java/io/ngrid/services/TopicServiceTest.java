@@ -12,6 +12,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,7 +104,7 @@ class TopicServiceTest {
         assertThat(reports.take()).isEqualTo(2);
         assertThat(small.isOpen()).isTrue();
         small.close();
-        await().forever().until(() -> topic.subscriptions().isEmpty());
+        await().atMost(Timeouts.HANG).until(() -> topic.subscriptions().isEmpty());
     }
 
     @Test
@@ -148,7 +149,7 @@ class TopicServiceTest {
 
         assertThat(billing).containsExactly("second");
         assertThat(temporary.isOpen()).isFalse();
-        await().forever()
+        await().atMost(Timeouts.HANG)
                 .untilAsserted(() -> assertThat(topic.subscriptions())
                         .extracting(QueueSettings::name)
                         .containsExactly("orders.billing"));
