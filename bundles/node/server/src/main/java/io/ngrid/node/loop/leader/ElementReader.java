@@ -27,6 +27,9 @@ public final class ElementReader {
     /** From this many consecutive elements on, reading a range is cheaper than seeking each. */
     private static final int MIN_RANGE = 4;
 
+    /** The same holds if that many elements are among this many sequences. */
+    private static final int MAX_SPAN = 100;
+
     private static final long RANGE_BYTES = 64 << 10;
     private static final long RETRY_NANOS = 100_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(ElementReader.class);
@@ -163,11 +166,11 @@ public final class ElementReader {
         }
 
         private void finishOnReader() {
+            int missed = found.size();
             if (attempt(this::readFromDisk)) {
                 loop.execute(() -> {
                     int last = found.size() - 1;
-                    readAhead.missed(
-                            queue, sequences.get(last) + 1, bytes, Envelope.priority(Slice.of(found.get(last))));
+                    readAhead.missed(queue, sequences.get(last) + 1, bytes, priorityAt(Math.min(missed, last)));
                     finish();
                 });
             }
@@ -185,14 +188,21 @@ public final class ElementReader {
             while (!isComplete()) {
                 int at = found.size();
                 long sequence = sequences.get(at);
-                boolean startsRange = at + MIN_RANGE <= sequences.size()
-                        && sequences.get(at + MIN_RANGE - 1) == sequence + MIN_RANGE - 1;
-                if (startsRange && !range.containsKey(sequence) && !bodies.inMemory(queue, sequence)) {
-                    range = bodies.readAhead(queue, sequence, RANGE_BYTES, BodyFilter.ALL);
+                long span = at + MIN_RANGE <= sequences.size() ? sequences.get(at + MIN_RANGE - 1) - sequence + 1 : 0;
+                boolean consecutive = span == MIN_RANGE;
+                // Sequences that are close but not consecutive usually belong to one priority.
+                boolean close = at > 0 && span > MIN_RANGE && span <= MAX_SPAN;
+                if ((consecutive || close) && !range.containsKey(sequence) && !bodies.inMemory(queue, sequence)) {
+                    BodyFilter filter = consecutive ? BodyFilter.ALL : ReadAhead.filter(priorityAt(at - 1));
+                    range = bodies.readAhead(queue, sequence, RANGE_BYTES, filter);
                 }
                 byte[] body = range.get(sequence);
                 add(body != null ? body : bodies.read(queue, sequence));
             }
+        }
+
+        private int priorityAt(int position) {
+            return Envelope.priority(Slice.of(found.get(position)));
         }
 
         /** Returns false if the step failed, and the read has been deferred or ended. */

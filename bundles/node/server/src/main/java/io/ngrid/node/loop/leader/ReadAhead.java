@@ -5,9 +5,9 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.BodyFilter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * larger one, so a consumer that drains a backlog in order never waits for the disk. Bodies are immutable, so a page is never
  * stale. Event loop only.
  *
- * <p>A backlog is delivered in one pass for each priority [Q38], so a page has only the bodies of the priority that was requested
- * last. A miss within such a page shows that the queue is read by sequence, and the following pages then have all bodies.
+ * <p>A backlog is delivered in one pass for each priority [Q38], so each priority of a queue has its own pages.
  */
 final class ReadAhead {
     private static final long MIN_PAGE_BYTES = 64 << 10;
@@ -31,34 +30,52 @@ final class ReadAhead {
     /** A generous estimate of the heap used by a cached body, excluding its bytes. A record's header is of similar size. */
     private static final int ENTRY_BYTES = 96;
 
-    private static final int ANY_PRIORITY = -1;
+    /** The bodies of one priority in one queue. It exists while it has a page or loads one. */
+    private static final class Pass {
+        final long queue;
+        final int priority;
+        final NavigableMap<Long, Page> pages = new TreeMap<>();
+        boolean loading;
+        long requestedBytes;
+
+        /** The highest sequence from which a miss wanted a page during the current load. */
+        long wanted;
+
+        /** The values of {@link #loads} at its last load, and at its last hit or its queue's last miss. */
+        long loadedAt;
+
+        long usedAt;
+
+        Pass(long queue, int priority) {
+            this.queue = queue;
+            this.priority = priority;
+        }
+
+        @Nullable
+        Page pageAt(long sequence) {
+            Map.Entry<Long, Page> floor = pages.floorEntry(sequence);
+            return floor != null && sequence <= floor.getValue().last ? floor.getValue() : null;
+        }
+    }
 
     private static final class Page {
-        final long queue;
+        final Pass pass;
         final Map<Long, byte[]> bodies;
         final long first;
         final long last;
-        final int priority;
-        final long requestedBytes;
         final long heapBytes;
 
         /** Whether the next page has been requested. */
         boolean continued;
 
-        Page(long queue, long first, int priority, Map<Long, byte[]> bodies, long requestedBytes) {
-            this.priority = priority;
-            this.queue = queue;
+        Page(Pass pass, long first, Map<Long, byte[]> bodies) {
+            this.pass = pass;
             this.bodies = bodies;
-            this.requestedBytes = requestedBytes;
             this.first = first;
             this.last = Collections.max(bodies.keySet());
             this.heapBytes = bodies.values().stream()
                     .mapToLong(body -> (long) body.length + ENTRY_BYTES)
                     .sum();
-        }
-
-        boolean hasAllOf(int wanted) {
-            return priority == ANY_PRIORITY || priority == wanted;
         }
     }
 
@@ -67,14 +84,13 @@ final class ReadAhead {
     private final Lane loop;
     private final long maxBytes;
 
-    private final Map<Long, NavigableMap<Long, Page>> byQueue = new HashMap<>();
+    private final Map<Long, List<Pass>> byQueue = new HashMap<>();
 
     /** All pages, oldest first. */
     private final Set<Page> pages = new LinkedHashSet<>();
 
-    /** Queues with a load in progress. */
-    private final Set<Long> loading = new HashSet<>();
-
+    private int passes;
+    private long loads;
     private long heapBytes;
 
     /** @param maxBytes the limit for all pages together */
@@ -85,80 +101,102 @@ final class ReadAhead {
         this.maxBytes = maxBytes;
     }
 
+    /** Selects the bodies of one priority. */
+    static BodyFilter filter(int priority) {
+        return (data, from, to) -> Envelope.priority(new Slice(data, from, to)) == priority;
+    }
+
     /** Returns a cached body, or null. */
     byte @Nullable [] get(long queue, long sequence) {
-        Page page = pageAt(queue, sequence);
-        byte[] body = page == null ? null : page.bodies.get(sequence);
-        if (page != null && body != null) {
-            page.continued = page.continued
-                    || pageAt(queue, page.last + 1) != null
-                    || load(queue, page.last + 1, page.priority, 2 * page.requestedBytes);
-            // This page stays, because elements with ordering keys are requested slightly out of order.
-            Page previous = sequence == page.last ? pageAt(queue, page.first - 1) : null;
-            if (previous != null) {
-                remove(previous);
+        for (Pass pass : passesOf(queue)) {
+            Page page = pass.pageAt(sequence);
+            byte[] body = page == null ? null : page.bodies.get(sequence);
+            if (page != null && body != null) {
+                hit(page, sequence);
+                return body;
             }
         }
-        return body;
+        return null;
+    }
+
+    private void hit(Page page, long sequence) {
+        Pass pass = page.pass;
+        page.continued = page.continued
+                || pass.pageAt(page.last + 1) != null
+                || load(pass, page.last + 1, 2 * pass.requestedBytes);
+        pass.usedAt = loads;
+        // This page stays, because elements with ordering keys are requested slightly out of order.
+        Page previous = sequence == page.last ? pass.pageAt(page.first - 1) : null;
+        if (previous != null) {
+            remove(previous);
+        }
     }
 
     boolean isLoading(long queue) {
-        return loading.contains(queue);
+        return passesOf(queue).stream().anyMatch(pass -> pass.loading);
     }
 
     /**
      * Starts reading ahead after a miss.
      *
      * @param readBytes the size of the read that missed, which predicts that of the next one
-     * @param priority that of the last body that it read
+     * @param priority that of the first body that missed
      */
     void missed(long queue, long nextSequence, long readBytes, int priority) {
-        Page page = pageAt(queue, nextSequence);
-        if (page != null && page.hasAllOf(priority)) {
-            return;
-        }
-        for (Page other : List.copyOf(
-                byQueue.getOrDefault(queue, Collections.emptyNavigableMap()).values())) {
-            if (!other.hasAllOf(page == null ? priority : ANY_PRIORITY)) {
-                remove(other); // it would hide the new pages
+        List<Pass> all = byQueue.computeIfAbsent(queue, unused -> new ArrayList<>());
+        Pass pass =
+                all.stream().filter(each -> each.priority == priority).findAny().orElse(null);
+        long bytes = 2 * readBytes;
+        if (pass == null) {
+            for (Pass earlier : all) { // its consumers are as fast with this priority
+                bytes = Math.max(bytes, earlier.requestedBytes);
             }
+            pass = new Pass(queue, priority);
+            all.add(pass);
+            passes++;
         }
-        load(queue, nextSequence, page == null ? priority : ANY_PRIORITY, 2 * readBytes);
+        all.forEach(each -> each.usedAt = loads); // the read ended at its first miss, and may have wanted any of them
+        if (pass.pageAt(nextSequence) == null && !load(pass, nextSequence, bytes)) {
+            pass.wanted = Math.max(pass.wanted, nextSequence);
+        }
     }
 
-    private @Nullable Page pageAt(long queue, long sequence) {
-        NavigableMap<Long, Page> ofQueue = byQueue.get(queue);
-        Map.Entry<Long, Page> floor = ofQueue == null ? null : ofQueue.floorEntry(sequence);
-        return floor != null && sequence <= floor.getValue().last ? floor.getValue() : null;
+    private List<Pass> passesOf(long queue) {
+        return byQueue.getOrDefault(queue, List.of());
     }
 
-    /** Returns false if another load of this queue is in progress. */
-    private boolean load(long queue, long from, int priority, long wantedBytes) {
-        if (!loading.add(queue)) {
+    /** Returns false if another load of this pass is in progress. */
+    private boolean load(Pass pass, long from, long wantedBytes) {
+        if (pass.loading) {
             return false;
         }
-        // Each queue needs room for three pages, which take up to twice their size on the heap.
-        long share = maxBytes / (6L * Math.max(loading.size(), byQueue.size()));
+        pass.loading = true;
+        pass.wanted = 0;
+        for (Pass other : List.copyOf(passesOf(pass.queue))) {
+            if (other != pass && other.usedAt < pass.loadedAt) { // it has ended, or waits for this one
+                List.copyOf(other.pages.values()).forEach(this::remove);
+            }
+        }
+        pass.loadedAt = loads++;
+        // Each pass needs room for three pages, which take up to twice their size on the heap.
+        long share = maxBytes / (6L * passes);
         long bytes = Math.max(MIN_PAGE_BYTES, Math.min(wantedBytes, Math.min(share, MAX_PAGE_BYTES)));
-        BodyFilter filter = priority == ANY_PRIORITY
-                ? BodyFilter.ALL
-                : (data, start, end) -> Envelope.priority(new Slice(data, start, end)) == priority;
+        pass.requestedBytes = bytes;
         reader.execute(() -> {
-            Map<Long, byte[]> found = bodies.readAhead(queue, from, bytes, filter);
-            Page page = found.isEmpty() ? null : new Page(queue, from, priority, found, bytes);
-            loop.execute(() -> {
-                loading.remove(queue);
-                if (page != null) {
-                    add(page);
-                }
-            });
+            Map<Long, byte[]> found = bodies.readAhead(pass.queue, from, bytes, filter(pass.priority));
+            Page page = found.isEmpty() ? null : new Page(pass, from, found);
+            loop.execute(() -> loaded(pass, page));
         });
         return true;
     }
 
-    private void add(Page page) {
-        Page replaced =
-                byQueue.computeIfAbsent(page.queue, queue -> new TreeMap<>()).put(page.first, page);
+    private void loaded(Pass pass, @Nullable Page page) {
+        pass.loading = false;
+        if (page == null) {
+            forgetIfEmpty(pass);
+            return;
+        }
+        Page replaced = pass.pages.put(page.first, page);
         if (replaced != null) {
             remove(replaced);
         }
@@ -167,14 +205,25 @@ final class ReadAhead {
         while (heapBytes > maxBytes && pages.size() > 1) {
             remove(pages.iterator().next());
         }
+        if (pass.wanted > page.last) { // concurrent consumers have overtaken it
+            load(pass, pass.wanted, 4 * pass.requestedBytes);
+        }
     }
 
     private void remove(Page page) {
         pages.remove(page);
         heapBytes -= page.heapBytes;
-        byQueue.computeIfPresent(page.queue, (queue, ofQueue) -> {
-            ofQueue.remove(page.first, page);
-            return ofQueue.isEmpty() ? null : ofQueue;
-        });
+        page.pass.pages.remove(page.first, page);
+        forgetIfEmpty(page.pass);
+    }
+
+    private void forgetIfEmpty(Pass pass) {
+        if (pass.pages.isEmpty() && !pass.loading) {
+            passes--;
+            byQueue.computeIfPresent(pass.queue, (queue, all) -> {
+                all.remove(pass);
+                return all.isEmpty() ? null : all;
+            });
+        }
     }
 }

@@ -120,18 +120,46 @@ class ElementReaderTest {
                 .sorted(Comparator.comparingLong(sequence -> -(sequence % 10)))
                 .toList();
         MemoryBodies onDisk = prioritized();
+        onDisk.last = order.size();
 
         assertThat(waitsOfDrain(onDisk, order, batch)).isLessThanOrEqualTo(10);
-        // Unfiltered pages would copy each body ten times. This store has no end, so each pass also reads beyond the
-        // last one.
-        assertThat(onDisk.copied).isLessThan(5L * order.size());
+        assertThat(onDisk.copied)
+                .as("unfiltered pages copy each body ten times")
+                .isLessThan(2L * order.size());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 33})
-    void aDrainBySequenceReadsAheadWhateverThePriorities(int batch) {
+    void aDrainBySequenceWaitsOnceForEachPriority(int batch) {
         assertThat(waitsOfDrain(prioritized(), SequenceRange.of(1, 20_000), batch))
-                .isLessThanOrEqualTo(3);
+                .isLessThanOrEqualTo(10);
+    }
+
+    @Test
+    void readAheadCatchesUpWithConcurrentConsumersInEachPass() {
+        MemoryBodies onDisk = prioritized();
+        onDisk.size = 1_024;
+        ElementReader bodies = new ElementReader(onDisk, reader, apply, loop);
+        List<Long> order = LongStream.rangeClosed(1, 200_000)
+                .boxed()
+                .sorted(Comparator.comparingLong(sequence -> -(sequence % 10)))
+                .toList();
+        List<Integer> served = new ArrayList<>();
+        int waits = 0;
+        for (int round = 0; round < 500; round++) {
+            for (int from = round * 400; from < (round + 1) * 400; from += 100) {
+                bodies.read(
+                        1,
+                        order.subList(from, from + 100),
+                        Long.MAX_VALUE,
+                        found -> served.add(found.size()),
+                        e -> events.add("missed"));
+            }
+            waits += served.size() < 4 * (round + 1) ? 1 : 0;
+            runAll();
+        }
+        assertThat(served).hasSize(2_000).containsOnly(100);
+        assertThat(waits).as("rounds that waited, of 50 per priority").isLessThanOrEqualTo(20);
     }
 
     private static MemoryBodies prioritized() {

@@ -16,6 +16,7 @@ public final class MemoryBodies implements Bodies {
     boolean corrupt;
     boolean inMemory = true;
     int size = 1;
+    long last = Long.MAX_VALUE;
     long bytesRead;
     int pagesRead;
 
@@ -66,9 +67,8 @@ public final class MemoryBodies implements Bodies {
     public Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes, BodyFilter filter) {
         Map<Long, byte[]> page = new HashMap<>();
         long count = lost || corrupt ? 0 : Math.max(1, maxBytes / (size + 56));
-        for (long sequence = fromSequence; page.size() < count; sequence++) {
+        for (long sequence = fromSequence; page.size() < count && sequence <= last; sequence++) {
             byte[] body = body(sequence);
-
             if (filter.selects(body, 0, body.length)) {
                 page.put(sequence, body);
                 copied++;
