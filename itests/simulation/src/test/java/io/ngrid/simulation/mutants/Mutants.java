@@ -461,7 +461,7 @@ public final class Mutants {
                             "68",
                             "a returned element moves to the tail",
                             STATE + "Receives.java",
-                            "after.nextToDeliver()",
+                            "ready.get(i)",
                             "after.readyFrom(after.head() < after.tail() ? after.head() : 0)")
                     .and(STATE + "queue/QueueState.java", "long head() {", "public long head() {"),
             Mutant.of(

@@ -1,6 +1,8 @@
 package io.ngrid.node.collect;
 
 import io.ngrid.node.collect.SequenceTree.Node;
+import java.util.Iterator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,23 @@ public record SequenceSet(PackedMap<Long> lengths) {
         }
         Node<Long> next = lengths.ceiling(sequence);
         return next == null ? Long.MAX_VALUE : next.key;
+    }
+
+    /** Adds the members from a sequence on to a list, in order, until it has {@code max} items. */
+    public void addTo(List<Long> list, long from, int max) {
+        Node<Long> first = lengths.floor(from);
+        Iterator<Node<Long>> runs = lengths.from(first == null ? from : first.key);
+        while (list.size() < max && runs.hasNext()) {
+            Node<Long> run = runs.next();
+            for (long next = Math.max(from, run.key); next < run.key + run.value && list.size() < max; next++) {
+                list.add(next);
+            }
+        }
+    }
+
+    /** See {@link SequenceTree#editing}. */
+    public SequenceSet editing(@Nullable Object editor) {
+        return new SequenceSet(lengths.editing(editor));
     }
 
     /** The number of members below a sequence. */

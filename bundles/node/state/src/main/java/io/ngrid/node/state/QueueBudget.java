@@ -9,7 +9,6 @@ import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
@@ -197,7 +196,7 @@ public record QueueBudget(long bytes, String node) {
     }
 
     private static boolean takesAsMuch(@Nullable DeliveryRecord old, Set<Kind> offered) {
-        if (old == null || (offered.contains(Kind.OPTIONS) && old.options().equals(ElementOptions.NONE))) {
+        if (old == null || (offered.contains(Kind.OPTIONS) && old.options().isNone())) {
             return false;
         }
         return old.orderingKey() != 0 || offered.equals(EnumSet.of(Kind.ELEMENT, Kind.OPTIONS));

@@ -39,8 +39,9 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
-        while (after.size() > 0 && hasRoom(action.max())) {
-            after = lease(after, after.nextToDeliver(), action);
+        List<Long> ready = queue.inDeliveryOrder(0, Math.min(action.max(), DeliveryExecution.MAX_RECEIVE));
+        for (int i = 0; i < ready.size() && !ended; i++) {
+            after = lease(after, ready.get(i), action);
         }
         return result(queue, action.max() == 1 ? after : after.editing(null));
     }
@@ -116,9 +117,7 @@ final class Receives {
         sequences.add(sequence);
         attempts.add((long) record.attempts());
         redelivered += record.attempts() > 1 ? 1 : 0;
-        return before != null && before.status() == DeliveryRecord.Status.BLOCKED
-                ? queue.withHeld(sequence, record)
-                : queue.taken(sequence, record);
+        return queue.taken(sequence, before, record);
     }
 
     private static long receipt(QueueState queue) {

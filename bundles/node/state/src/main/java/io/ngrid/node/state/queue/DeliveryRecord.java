@@ -1,5 +1,6 @@
 package io.ngrid.node.state.queue;
 
+import io.ngrid.api.OfferOptions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +157,7 @@ public record DeliveryRecord(
                 && !ttlExempt
                 && deadLetter == null
                 && orderingKey == 0
-                && options.equals(ElementOptions.NONE);
+                && options.isNone();
     }
 
     /** The record of an element that has not been delivered. */
@@ -177,7 +178,7 @@ public record DeliveryRecord(
 
     /** Whether it is ready and has a priority that affects its delivery [Q38]. */
     boolean isRanked() {
-        return options.priority() != ElementOptions.NONE.priority() && status == Status.READY && deadLetter == null;
+        return options.priority() != OfferOptions.DEFAULT_PRIORITY && status == Status.READY && deadLetter == null;
     }
 
     /** When its own time to live removes it. An element in flight expires only when it is returned [Q39]. */

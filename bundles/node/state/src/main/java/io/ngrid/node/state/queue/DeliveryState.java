@@ -108,7 +108,10 @@ record DeliveryState(
 
     /** Replaces the record of an element. Null removes it. */
     DeliveryState with(long sequence, @Nullable DeliveryRecord record) {
-        DeliveryRecord before = records.get(sequence);
+        return replaced(sequence, records.get(sequence), record);
+    }
+
+    DeliveryState replaced(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord record) {
         boolean none = record == null || record.isTrivial();
         if (before == null && none) {
             return this;

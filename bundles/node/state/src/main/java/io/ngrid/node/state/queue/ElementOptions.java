@@ -16,6 +16,10 @@ public record ElementOptions(int priority, long expires) {
         return priority == NONE.priority && expires == NONE.expires ? NONE : new ElementOptions(priority, expires);
     }
 
+    public boolean isNone() {
+        return priority == OfferOptions.DEFAULT_PRIORITY && expires == DeliveryRecord.NO_DEADLINE;
+    }
+
     ElementOptions withoutExpiry() {
         return of(priority, DeliveryRecord.NO_DEADLINE);
     }

@@ -27,6 +27,10 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> ex
 
     /** Accounts for a change of a record. */
     OptionIndex changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+        if ((before == null || before.options().isNone())
+                && (after == null || after.options().isNone())) {
+            return this;
+        }
         OptionIndex index = this;
         if (before != null && before.isRanked()) {
             index = index.withRank(before.options().priority(), sequence, false);
@@ -55,6 +59,17 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> ex
         sets.set(priority, changed);
         return new OptionIndex(
                 sets, ranked + (present ? 1 : -1), expiries, memoryBytes + changed.memoryBytes() - old.memoryBytes());
+    }
+
+    /** See {@link io.ngrid.node.collect.SequenceTree#editing}. */
+    @SuppressWarnings("ReferenceEquality") // an equal index may still have an editor
+    OptionIndex editing(@Nullable Object editor) {
+        if (this == NONE) {
+            return this;
+        }
+        List<SequenceSet> sets = new ArrayList<>(byPriority);
+        sets.replaceAll(set -> set.editing(editor));
+        return new OptionIndex(sets, ranked, expiries.editing(editor), memoryBytes);
     }
 
     /** The lowest ranked sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */

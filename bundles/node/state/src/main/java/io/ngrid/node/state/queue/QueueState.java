@@ -444,18 +444,6 @@ public final class QueueState {
         return options().ranked() > 0 && !isStrict();
     }
 
-    /** The first ready element in delivery order; {@link Long#MAX_VALUE} if there is none. */
-    public long nextToDeliver() {
-        if (!usesPriorities()) {
-            return readyFrom(0);
-        }
-        int priority = OfferOptions.MAX_PRIORITY;
-        while (countWith(priority) == 0) {
-            priority--;
-        }
-        return readyWith(priority, 0);
-    }
-
     /** Up to {@code max} ready sequences in delivery order, from a zero-based position on. */
     public List<Long> inDeliveryOrder(long position, int max) {
         if (!usesPriorities()) {
@@ -463,16 +451,12 @@ public final class QueueState {
         }
         List<Long> found = new ArrayList<>();
         long skip = position;
-        for (int priority = OfferOptions.MAX_PRIORITY; priority >= 0; priority--) {
-            long count = countWith(priority);
-            long next = skip == 0
-                    ? 0
-                    : priority == OfferOptions.DEFAULT_PRIORITY
-                            ? unrankedAt(skip)
-                            : options().byPriority().get(priority).at(skip);
-            for (long left = count - skip; left > 0 && found.size() < max; left--) {
-                next = readyWith(priority, next);
-                found.add(next++);
+        for (int priority = OfferOptions.MAX_PRIORITY; priority >= 0 && found.size() < max; priority--) {
+            boolean ranked = priority != OfferOptions.DEFAULT_PRIORITY;
+            SequenceSet set = options().byPriority().get(priority);
+            long count = ranked ? set.count() : unranked();
+            if (skip < count) {
+                addReady(priority, skip == 0 ? 0 : ranked ? set.at(skip) : unrankedAt(skip), max, found);
             }
             skip = Math.max(0, skip - count);
         }
@@ -486,24 +470,21 @@ public final class QueueState {
         }
         List<Long> found = new ArrayList<>();
         for (int next = priority; next >= 0; next--) {
-            long ready = readyWith(next, next == priority ? sequence + 1 : 0);
-            for (; ready != Long.MAX_VALUE && found.size() < max; ready = readyWith(next, ready + 1)) {
-                found.add(ready);
-            }
+            addReady(next, next == priority ? sequence + 1 : 0, max, found);
         }
         return found;
     }
 
-    private long countWith(int priority) {
-        return priority == OfferOptions.DEFAULT_PRIORITY
-                ? unranked()
-                : options().byPriority().get(priority).count();
-    }
-
-    private long readyWith(int priority, long from) {
-        return priority == OfferOptions.DEFAULT_PRIORITY
-                ? unrankedFrom(from)
-                : options().byPriority().get(priority).ceiling(from);
+    /** Adds the ready elements of one priority from a sequence on, until the list has {@code max}. */
+    private void addReady(int priority, long from, int max, List<Long> found) {
+        if (priority != OfferOptions.DEFAULT_PRIORITY) {
+            options().byPriority().get(priority).addTo(found, from, max);
+            return;
+        }
+        deliveries.early().addTo(found, from, max);
+        for (long next = Math.max(from, head); next < tail && found.size() < max; next++) {
+            found.add(next);
+        }
     }
 
     /** The ready sequence at a zero-based position in the order of sequences, or the tail if there are too few. */
@@ -581,7 +562,7 @@ public final class QueueState {
                 next = rest.records().ceiling(next.key);
             }
         }
-        return taken(first, count, rest.withoutSizes(first, count));
+        return withoutRun(first, count, rest.withoutSizes(first, count));
     }
 
     /** Removes an element in any state, with its record and size. */
@@ -591,10 +572,17 @@ public final class QueueState {
 
     /** Removes an element from the ready set and gives it a new record. */
     public QueueState taken(long sequence, DeliveryRecord record) {
-        return isRanked(sequence) ? withHeld(sequence, record) : taken(sequence, 1, deliveries.with(sequence, record));
+        return taken(sequence, record(sequence), record);
     }
 
-    private QueueState taken(long first, long count, DeliveryState rest) {
+    /** The same for a caller that has the element's current record, which is expensive to unpack. The element may also be held. */
+    public QueueState taken(long sequence, @Nullable DeliveryRecord before, DeliveryRecord record) {
+        DeliveryState changed = deliveries.replaced(sequence, before, record);
+        boolean inRuns = before == null || (before.status() == DeliveryRecord.Status.READY && !before.isRanked());
+        return inRuns ? withoutRun(sequence, 1, changed) : with(changed);
+    }
+
+    private QueueState withoutRun(long first, long count, DeliveryState rest) {
         if (first < head) {
             return with(rest.withEarly(rest.early().without(first, count)));
         }

@@ -87,7 +87,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
     @Override
     public long bytes(DeliveryRecord record) {
         DeadLetter letter = record.deadLetter();
-        return (record.options().equals(ElementOptions.NONE) ? 64 : 88)
+        return (record.options().isNone() ? 64 : 88)
                 + (letter == null ? 0 : 40 + (letter.reason().isEmpty() ? 0 : RowLayout.stringBytes(letter.reason())));
     }
 

@@ -95,6 +95,6 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
     }
 
     Records editing(@Nullable Object editor) {
-        return new Records(leases.editing(editor), others.editing(editor), reasons, options);
+        return new Records(leases.editing(editor), others.editing(editor), reasons, options.editing(editor));
     }
 }
