@@ -509,7 +509,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * what it wants. A paused queue delivers nothing, and a strict queue only elements that no other ready element precedes. An element that
      * waits for its ordering key is not ready.
      *
-     * @param sequences 1 to {@value #MAX_RECEIVE} sequences, in the order of preference
+     * @param sequences up to {@value #MAX_RECEIVE} sequences, in the order of preference
      * @param lease the lease duration
      * @return a future of the deliveries, in the same order; cancellation works as for {@link #receiveAsync}
      * @since 1.5
@@ -523,7 +523,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * a key until all its deliveries are settled. If one is returned or its lease expires, the later deliveries of its key become stale, and
      * their attempts do not count.
      *
-     * @param held 1 to {@value #MAX_RECEIVE} deliveries of this queue; those that are stale or have no ordering key are ignored
+     * @param held up to {@value #MAX_RECEIVE} deliveries of this queue; those that are stale or have no ordering key are ignored
      * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
      * @param lease the lease duration
      * @return a future of the deliveries, in order within each key; cancellation works as for {@link #receiveAsync}

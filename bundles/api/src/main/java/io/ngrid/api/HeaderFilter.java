@@ -8,6 +8,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * the listed values. Names and values are compared exactly. Immutable.
  *
  * <p>The text form is {@code region=eu|us, type=order}, or {@code all}. Spaces around names and values are ignored, and a backslash makes the
- * next character literal.
+ * next character literal. There is no negation, wildcard or comparison. So that they are not mistaken for one, the characters
+ * {@code ! < > ( ) * ' "} need a backslash, and so does the space before the words {@code and} and {@code or}.
  *
  * @since 1.5
  */
@@ -28,6 +31,9 @@ public final class HeaderFilter {
     public static final HeaderFilter ALL = new HeaderFilter(Collections.emptySortedMap());
 
     private static final String ALL_TEXT = "all";
+
+    /** The operators of other filter languages. */
+    private static final Pattern OPERATOR = Pattern.compile("(?i)[!<>()*'\"]|(?<!,) (?=(and|or) )");
 
     private final SortedMap<String, SortedSet<String>> allowed;
 
@@ -43,8 +49,14 @@ public final class HeaderFilter {
      * @throws ConfigurationException if the text is malformed or names a header twice, or see {@link #with}
      */
     public static HeaderFilter parse(String text) {
+        if (OPERATOR.matcher(text.replaceAll("(?s)\\\\.", "_")).find()) {
+            throw new ConfigurationException(
+                    "filter '" + Printable.value(text) + "' is not allowed: a filter only lists values, as in"
+                            + " region=eu|us, type=order. It has no negation, wildcard, comparison, quotes, parentheses, 'and' or 'or';"
+                            + " put a backslash before a literal ! < > ( ) * ' \" and before the space that precedes those two words");
+        }
         HeaderFilter filter = ALL;
-        for (String condition : text.trim().equals(ALL_TEXT) ? List.<String>of() : split(text, ',')) {
+        for (String condition : text.trim().equalsIgnoreCase(ALL_TEXT) ? List.<String>of() : split(text, ',')) {
             List<String> sides = split(condition, '=');
             if (sides.size() != 2 || filter.allowed.containsKey(unescape(sides.get(0)))) {
                 throw new ConfigurationException(
@@ -137,10 +149,15 @@ public final class HeaderFilter {
 
     private static String escape(String text) {
         StringBuilder out = new StringBuilder();
+        Matcher operator = OPERATOR.matcher(text);
         for (int i = 0; i < text.length(); i++) {
             char next = text.charAt(i);
             boolean trimmed = next <= ' ' && (i == 0 || i == text.length() - 1);
-            out.append(trimmed || "\\,=|".indexOf(next) >= 0 ? "\\" : "").append(next);
+            out.append(
+                            trimmed || operator.region(i, text.length()).lookingAt() || "\\,=|".indexOf(next) >= 0
+                                    ? "\\"
+                                    : "")
+                    .append(next);
         }
         return out.toString();
     }

@@ -154,7 +154,7 @@ public final class OfferOptions {
      * @since 1.5
      */
     public OfferOptions withTimeToLive(Duration time) {
-        if (time.compareTo(MIN_TTL) < 0 || time.compareTo(MAX_TTL) > 0) {
+        if (Objects.requireNonNull(time, "time to live").compareTo(MIN_TTL) < 0 || time.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("a time to live of " + time + " is not allowed: 1 ms to 3660 days");
         }
         return new OfferOptions(deduplicationKey, orderingKey, headers, delay, priority, time);

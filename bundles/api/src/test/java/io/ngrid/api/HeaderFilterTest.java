@@ -18,17 +18,32 @@ class HeaderFilterTest {
                 .isTrue();
         assertThat(filter.matches(Map.of("region", "EU", "type", "order"))).isFalse();
         assertThat(filter.matches(Map.of("region", "eu"))).isFalse();
-        assertThat(HeaderFilter.parse("all").matches(Map.of())).isTrue();
+        assertThat(HeaderFilter.parse("ALL").matches(Map.of())).isTrue();
     }
 
     @Test
     void anyTextSurvivesTheTextForm() {
-        List<String> texts = List.of("all", " ", "  a  ", "a,b=c|d", "\\", "\\ ", " \\", "\n", "a\tb", "é😀");
+        List<String> texts = List.of(
+                "all",
+                " ",
+                "  a  ",
+                "a,b=c|d",
+                "\\",
+                "\\ ",
+                " \\",
+                "\n",
+                "a\tb",
+                "é😀",
+                "(a)*!<>'\"",
+                "a or b AND c",
+                "or x",
+                "x or",
+                " or ");
         for (String name : texts) {
             for (String value : texts) {
-                HeaderFilter filter = HeaderFilter.ALL.with(name, value, "");
+                HeaderFilter filter = HeaderFilter.ALL.with("A", "x, or y").with(name, value, "");
                 assertThat(HeaderFilter.parse(filter.toString())).isEqualTo(filter);
-                assertThat(filter.matches(Map.of(name, value))).isTrue();
+                assertThat(filter.matches(Map.of("A", "x, or y", name, value))).isTrue();
             }
         }
     }
@@ -37,6 +52,21 @@ class HeaderFilterTest {
     @ValueSource(strings = {"", "region", "a=b=c", "a=b,", "=b", "a=b, a=c", "a=b\\", "a=\uD800"})
     void malformedTextIsRefused(String text) {
         assertThatThrownBy(() -> HeaderFilter.parse(text)).isInstanceOf(ConfigurationException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "region!=us",
+                "(region=eu)",
+                "region='eu'",
+                "region=*",
+                "amount>=5",
+                "region=eu or us",
+                "a=1 AND b c"
+            })
+    void operatorsOfOtherLanguagesAreRefused(String text) {
+        assertThatThrownBy(() -> HeaderFilter.parse(text)).hasMessageContaining("no negation, wildcard");
     }
 
     @Test

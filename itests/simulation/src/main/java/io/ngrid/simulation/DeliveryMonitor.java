@@ -72,7 +72,7 @@ final class DeliveryMonitor {
         return (time + leaseNanos + RESOLUTION_NANOS - 1) / RESOLUTION_NANOS * RESOLUTION_NANOS; // [Q7]
     }
 
-    void beforeApply(LogEntry entry) {
+    void beforeApply(LogEntry entry, boolean timersContinue) {
         long bridged = EpochStart.bridgedBy(entry);
         if (bridged > 0) { // [T5]
             leases.replaceAll((sequence, lease) -> leaseMayHaveExpired(lease.end)
@@ -81,7 +81,7 @@ final class DeliveryMonitor {
         }
         if (entry.kind() == EntryKind.NO_OP && monitor.levels.committed() >= FeatureLevel.DELIVERIES) { // [Q8]
             leaseGrace = leaseGrace.restarted(time, entry.time());
-            ttlGrace = EpochStart.isPlanned(entry) ? ttlGrace : ttlGrace.restarted(time, entry.time());
+            ttlGrace = timersContinue ? ttlGrace : ttlGrace.restarted(time, entry.time());
         }
         time = entry.time();
     }

@@ -65,10 +65,10 @@ final class MessagingModel {
     }
 
     /** Applies the time of an entry. Returns whether that changed a queue. */
-    boolean advance(LogEntry entry, boolean hasGracePeriods) {
+    boolean advance(LogEntry entry, boolean hasGracePeriods, boolean timersContinue) {
         index = entry.index();
         epoch = entry.epoch();
-        long bridged = clock.advance(entry, hasGracePeriods);
+        long bridged = clock.advance(entry, hasGracePeriods, timersContinue);
         if (bridged > 0) { // [T5]
             remembered.replaceAll((key, known) -> new Remembered(known.number, known.until + bridged));
             owners.replaceAll((name, owner) -> new Owner(owner.until + bridged, owner.epoch));
@@ -268,6 +268,16 @@ final class MessagingModel {
                 return result instanceof Result.Failed ? result : new Result.OfferedEach(List.of());
             }
             results.add(offered);
+        }
+        for (int i = 0; i < offers.size(); i++) {
+            ModelQueue queue = Objects.requireNonNull(queues.get(offers.get(i).queue()));
+            Result.Offered offered = results.get(i);
+            if (offered.verdict() == Verdict.DONE
+                    && !isTopic(queue)
+                    && !queue.elements.containsKey(offered.sequence())) {
+                undo.run();
+                return new Result.OfferedEach(List.of());
+            }
         }
         return new Result.OfferedEach(results);
     }

@@ -73,8 +73,9 @@ final class MessagingMonitor {
         return action instanceof CatalogAction.DeleteQueue delete ? delete.queue() : ElementMonitor.anyQueueOf(action);
     }
 
-    void beforeApply(LogEntry entry) {
-        modelChanged = active && model.advance(entry, monitor.levels.committed() >= FeatureLevel.DELIVERIES);
+    void beforeApply(LogEntry entry, boolean timersContinue) {
+        modelChanged =
+                active && model.advance(entry, monitor.levels.committed() >= FeatureLevel.DELIVERIES, timersContinue);
     }
 
     /** Checks the first result of an operation. */

@@ -13,11 +13,11 @@ final class ModelClock {
     private Grace timers = Grace.NONE;
 
     /** Advances to an entry, and returns the downtime that it bridges [T5]. */
-    long advance(LogEntry entry, boolean hasGracePeriods) {
+    long advance(LogEntry entry, boolean hasGracePeriods, boolean timersContinue) {
         long bridged = Math.min(EpochStart.bridgedBy(entry), entry.time() - now);
         if (entry.kind() == EntryKind.NO_OP && hasGracePeriods) {
             leases = leases.restarted(now, entry.time());
-            timers = EpochStart.isPlanned(entry) ? timers : timers.restarted(now, entry.time());
+            timers = timersContinue ? timers : timers.restarted(now, entry.time());
         }
         now = entry.time();
         return Math.max(0, bridged);
@@ -34,11 +34,6 @@ final class ModelClock {
     /** For leases and deduplication windows. */
     boolean hasLeaseEnded(long end) {
         return now >= leases.earliestEffect(end);
-    }
-
-    /** For delays and times to live. */
-    boolean hasTimerEnded(long end) {
-        return now >= timers.earliestEffect(end);
     }
 
     boolean processesDeadlines() {

@@ -152,7 +152,17 @@ final class ModelQueue {
         return !paused && !(isStrict() && elements.values().stream().anyMatch(unfinished));
     }
 
+    /** A poll or receive expires these elements even in a grace period [Q39]. */
+    private void expireOverdue() {
+        for (ModelElement element : List.copyOf(elements.values())) {
+            if (!element.isInFlight() && element.expires <= clock.now()) {
+                expire(element);
+            }
+        }
+    }
+
     private List<ModelElement> next(int max) {
+        expireOverdue();
         List<ModelElement> ready = delivers() ? ready() : List.of();
         if (ready.size() > 1) {
             ModelElement first = ready.get(0);
@@ -184,6 +194,7 @@ final class ModelQueue {
     }
 
     Result receiveChosen(List<Long> chosen, long leaseNanos) {
+        expireOverdue();
         List<ModelElement> leased = new ArrayList<>();
         for (long sequence : delivers() ? chosen : List.<Long>of()) {
             ModelElement element = elements.get(sequence);
@@ -200,6 +211,7 @@ final class ModelQueue {
     }
 
     Result receiveFollowing(List<DeliveryRef> held, int max, long leaseNanos) {
+        expireOverdue();
         List<ModelElement> holders = paused || isStrict()
                 ? List.of()
                 : held.stream().flatMap(id -> Stream.ofNullable(leased(id))).toList();
@@ -292,7 +304,7 @@ final class ModelQueue {
         element.due = delayNanos == 0 ? 0 : clock.after(delayNanos);
         if (counted && element.attempts >= maxDeliveries()) {
             deadLetter(element);
-        } else if (clock.hasTimerEnded(element.expires)) {
+        } else if (element.expires <= clock.now()) {
             cases.add(MessagingCase.EXPIRED_WHEN_RETURNED);
             expire(element);
         } else {

@@ -13,6 +13,7 @@ import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import java.io.ByteArrayInputStream;
@@ -70,13 +71,18 @@ final class StateMonitor implements LogMonitor.CommitListener {
         monitor.levels.committed(entry);
         monitor.members.committed(entry);
         try {
-            monitor.deliveries.beforeApply(entry);
+            GridState before = states.get(states.size() - 1);
+            boolean timersContinue = EpochStart.isPlanned(entry) // [Q8]
+                    || (before.level() >= FeatureLevel.PLANNED_TRANSFERS
+                            && before.queues().isEmpty()
+                            && before.maps().isEmpty());
+            monitor.deliveries.beforeApply(entry, timersContinue);
             monitor.keys.beforeApply(entry);
-            monitor.messaging.beforeApply(entry);
+            monitor.messaging.beforeApply(entry, timersContinue);
             monitor.locks.beforeApply(entry);
             monitor.boundedQueue.beforeApply(entry.time());
             monitor.ttlMap.beforeApply(entry.index(), entry.time());
-            ApplyResult applied = states.get(states.size() - 1).apply(entry);
+            ApplyResult applied = before.apply(entry);
             states.add(applied.state());
             applied.bodies()
                     .forEach(change -> change.forEachNew((queue, sequence, body) -> {

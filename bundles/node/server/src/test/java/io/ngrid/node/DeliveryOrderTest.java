@@ -236,14 +236,14 @@ class DeliveryOrderTest {
         assertThat(more).hasSize(2_000);
 
         List<Runnable> beyond = List.of(
-                () -> chosen(),
                 () -> chosen(LongStream.rangeClosed(1, 1_001).boxed().toArray(Long[]::new)),
-                () -> queue.receiveFollowingAsync(List.of(), 1, LEASE).join(),
                 () -> queue.receiveFollowingAsync(more.subList(0, 1_001), 1, LEASE)
                         .join(),
                 () -> queue.receiveFollowingAsync(held, 1_001, LEASE).join(),
                 () -> queue.receiveAsync(0, ZERO, LEASE).join(),
                 () -> queue.receiveAsync(1_001, ZERO, LEASE).join());
+        assertThat(chosen()).isEmpty();
+        assertThat(queue.receiveFollowingAsync(List.of(), 1, LEASE).join()).isEmpty();
         assertThat(beyond)
                 .allSatisfy(call -> assertThatThrownBy(call::run)
                         .isInstanceOf(IllegalArgumentException.class)

@@ -2,7 +2,9 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Names;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
@@ -271,21 +273,31 @@ final class LazyCreation {
         boolean otherBounds =
                 requested.capacity() != defaults.capacity() || requested.fullPolicy() != defaults.fullPolicy();
         if (otherBounds || !requested.deliveries().orElse(existing.deliveries()).equals(existing.deliveries())) {
+            String kind = Names.isTopic(requested.name()) ? "topic" : "queue";
             LOG.warn(
-                    "queue={} capacity={} full.policy={} {} asked_for={},{},{}: the cluster's settings take precedence; change them with"
-                            + " ngrid:queue-set, or correct the file or program that differs",
-                    requested.name(),
-                    existing.capacity(),
-                    existing.fullPolicy(),
-                    existing.deliveries(),
-                    requested.capacity(),
-                    requested.fullPolicy(),
-                    requested.deliveries());
+                    "{}={} {}: the cluster's settings take precedence; change them with ngrid:{}-set, or correct the file or"
+                            + " program that differs",
+                    kind,
+                    Names.isTopic(requested.name()) ? Names.unqualified(requested.name()) : requested.name(),
+                    Printable.message(differences(existing, requested)),
+                    kind);
         }
         write(
                 new CatalogAction.CreateQueue(requested),
                 new CatalogAction.CreateQueue(adopted),
                 response -> onResult(response, null));
+    }
+
+    private static String differences(QueueSettings existing, QueueSettings requested) {
+        StringJoiner text = new StringJoiner(" ");
+        for (Setting<QueueSettings, ?> setting : Settings.QUEUE.all()) {
+            Object wanted = setting.get(requested);
+            Object found = setting.get(existing);
+            if (wanted != null && found != null && !(wanted instanceof List) && !wanted.equals(found)) {
+                text.add(setting.key() + "=" + setting.text(existing) + " asked_for=" + setting.text(requested));
+            }
+        }
+        return text.toString();
     }
 
     private void onResult(@Nullable WriteResult response, @Nullable Throwable error) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExportCommand {
     private static final String USAGE =
-            "usage: ngrid-export [--queue NAME | --map NAME] [--classpath JARS] [--checkpoint]"
+            "usage: ngrid-export [--queue NAME | --queue topic:NAME | --map NAME] [--classpath JARS] [--checkpoint]"
                     + " [DIRECTORY], where DIRECTORY is a backup, or the data directory of a node that is not running";
 
     private ExportCommand() {}

@@ -386,8 +386,7 @@ public final class SavedGrid implements AutoCloseable {
                             + " in the saved data; available: "
                             + state.queues()
                                     .keySet()
-                                    .filter(name -> Names.isTopic(name) == isTopic && !Names.isTemporary(name))
-                                    .map(Names::unqualified)
+                                    .filter(name -> (!isTopic || Names.isTopic(name)) && !Names.isTemporary(name))
                                     .mkString(", "));
         }
         if (map != null && !state.maps().containsKey(map)) {

@@ -198,8 +198,9 @@ class ClusterLoaderTest {
                 .satisfies(copy -> assertThat(copy.deliveries().filter()).isEqualTo(HeaderFilter.parse("region=eu")));
         assertThat(exported()).contains("{'topic':'u','dedupDigest'");
         assertThatThrownBy(() -> restore(backup, "topic:x", null))
-                .hasMessage("there is no topic x in the saved data; available: t");
-        assertThatThrownBy(() -> restore(backup, "x", null)).hasMessageEndingWith("available: q, q.dlq, t.s, t.s.dlq");
+                .hasMessage("there is no topic x in the saved data; available: topic:t");
+        assertThatThrownBy(() -> restore(backup, "x", null))
+                .hasMessageEndingWith("available: q, q.dlq, t.s, t.s.dlq, topic:t");
     }
 
     @Test

@@ -14,9 +14,11 @@ import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +85,15 @@ final class CompositeExecution implements CompositeAction.Handler {
                 return result instanceof Result.Failed ? result : new Result.OfferedEach(List.of());
             }
             results.add(offered);
+        }
+        for (int i = 0; i < results.size(); i++) { // drop-oldest may have dropped an earlier one for a later one
+            QueueState queue = Objects.requireNonNull(
+                    execution.queue(action.offers().get(i).queue()));
+            Result.Offered offered = results.get(i);
+            if (offered.verdict() == Verdict.DONE && !queue.isTopic() && !queue.contains(offered.sequence())) {
+                execution.rollBack(before);
+                return new Result.OfferedEach(List.of());
+            }
         }
         return new Result.OfferedEach(results);
     }

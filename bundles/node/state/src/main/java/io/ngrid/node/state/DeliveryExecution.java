@@ -209,7 +209,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     private boolean isExpired(QueueState queue, long sequence, DeliveryRecord record) {
-        return execution.expiry().isTtlExpired(queue.expiry(sequence, record), now);
+        return execution.expiry().isExpired(queue, sequence, record, now);
     }
 
     // ---- dead letters
@@ -333,6 +333,24 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return expired == Long.MAX_VALUE
                 ? expire(queue, limit)
                 : expireOne(queue, expired, Objects.requireNonNull(queue.record(expired)));
+    }
+
+    /**
+     * Returns a queue without the elements whose own time to live has ended, which a grace period or the limit per entry may have left [Q39].
+     * It has the same limit, so callers must still skip what {@link QueueState#unexpired} omits.
+     */
+    @Nullable
+    QueueState withoutExpired(String name) {
+        QueueState queue = execution.queue(name);
+        for (int left = Execution.MAX_TRANSITIONS; queue != null && left > 0; left--) {
+            long expired = queue.firstExpired(now);
+            if (expired == Long.MAX_VALUE) {
+                break;
+            }
+            expireOne(queue, expired, Objects.requireNonNull(queue.record(expired)));
+            queue = execution.queue(name);
+        }
+        return queue;
     }
 
     private int expireOne(QueueState queue, long sequence, DeliveryRecord record) {

@@ -46,7 +46,8 @@ public final class DeliveryStanding {
         // Must not be stricter than DeliveryExecution, or a released element would be received again.
         long expiry = queue.expiry(id.sequence(), lease);
         boolean expired = expiry != DeliveryRecord.NO_DEADLINE
-                && replica.expiry().isTtlExpired(expiry, Math.max(logTime.getAsLong(), replica.time()));
+                && replica.expiry()
+                        .isExpired(queue, id.sequence(), lease, Math.max(logTime.getAsLong(), replica.time()));
         return expired ? Standing.EXPIRED : Standing.HELD;
     }
 

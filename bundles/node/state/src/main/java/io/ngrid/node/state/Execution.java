@@ -111,7 +111,9 @@ final class Execution implements Action.Executor {
         if (entry.kind() == EntryKind.NO_OP) {
             DowntimeExecution.apply(this, before, entry);
             boolean planned = level >= FeatureLevel.PLANNED_TRANSFERS && EpochStart.isPlanned(entry);
-            expiry = expiry.withGracePeriod(before.time(), now, planned);
+            // A new cluster has no consumer that was cut off, and its first delays and TTLs must not end late.
+            boolean empty = level >= FeatureLevel.PLANNED_TRANSFERS && queues.isEmpty() && maps.isEmpty();
+            expiry = expiry.withGracePeriod(before.time(), now, planned || empty);
             if (planned) {
                 DowntimeExecution.extendLeasesOverGracePeriod(this);
             }
@@ -201,7 +203,7 @@ final class Execution implements Action.Executor {
     }
 
     @Override
-    public DeliveryAction.Handler deliveries() {
+    public DeliveryExecution deliveries() {
         return deliveries;
     }
 

@@ -135,6 +135,11 @@ public record ExpiryIndex(
         return timerGrace.isExpired(end, now);
     }
 
+    /** Whether an element has expired. The grace period does not apply to its own time to live [Q39]. */
+    boolean isExpired(QueueState queue, long sequence, DeliveryRecord record, long now) {
+        return record.options().expires() <= now || isTtlExpired(queue.expiry(sequence, record), now);
+    }
+
     /** The deadline of a new lease. Only {@link #timerGrace} holds {@link #deadlines} back, so it must include the rest of its own. */
     long leaseDeadline(long end) {
         return leaseGrace.end > timerGrace.end ? Math.max(end, leaseGrace.end) : end;

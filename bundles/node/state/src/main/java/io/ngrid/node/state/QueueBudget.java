@@ -101,9 +101,37 @@ public record QueueBudget(long bytes, String node) {
      */
     @Nullable
     String rejection(GridState state, Footprint footprint, Action action, Consumer<QueueState> toEmpty) {
-        long free = bytes - state.queuesMemory().bytes();
-        long offeredBytes = action.bytes();
         Map<String, Demand> demands = demands(state, footprint);
+        long free = bytes - state.queuesMemory().bytes();
+        String reason = rejection(state, demands, action, free, toEmpty);
+        if (reason == null) {
+            return null;
+        }
+        List<QueueState> discardable = largerTemporarySubscriptions(state);
+        long freed = discardable.stream().mapToLong(QueueState::memoryBytes).sum();
+        // A queue that has taken most of the budget must not empty them for the sake of a few more elements.
+        if (freed < bytes / 32 || rejection(state, demands, action, free + freed, toEmpty) != null) {
+            return reason;
+        }
+        discardable.forEach(toEmpty);
+        return null;
+    }
+
+    /** Those that take at least their average. Each may be within its share while they take the whole budget together. */
+    private static List<QueueState> largerTemporarySubscriptions(GridState state) {
+        List<QueueState> all = new ArrayList<>();
+        for (String topic : state.subscriptions().byTopic().keySet()) {
+            all.addAll(state.subscriptionsOf(topic));
+        }
+        all.removeIf(queue -> !queue.isTemporary());
+        long average = all.stream().mapToLong(QueueState::memoryBytes).sum() / Math.max(1, all.size());
+        all.removeIf(queue -> queue.memoryBytes() < average);
+        return all;
+    }
+
+    private @Nullable String rejection(
+            GridState state, Map<String, Demand> demands, Action action, long free, Consumer<QueueState> toEmpty) {
+        long offeredBytes = action.bytes();
         long growth = demands.values().stream().mapToLong(Demand::shared).sum();
         List<QueueState> exceeding = new ArrayList<>();
         long temporary = 0;

@@ -64,7 +64,7 @@ final class QueueExecution implements QueueAction.Handler {
 
     @Override
     public Result execute(QueueAction.Poll action) {
-        QueueState queue = execution.queue(action.queue());
+        QueueState queue = execution.deliveries().withoutExpired(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : poll(queue, action.max());
     }
 
@@ -211,7 +211,7 @@ final class QueueExecution implements QueueAction.Handler {
                 after = after.skip(1);
                 letters = letters.insert(sequence, execution.storeReason(letters, record));
             } else {
-                after = stamped(after, element);
+                after = stamped(after, element, envelope.ttlNanos());
                 after = record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record);
                 after = execution.redrivenFirst(after, record).withSize(sequence, element.body().length);
             }
@@ -242,7 +242,7 @@ final class QueueExecution implements QueueAction.Handler {
         return level < FeatureLevel.DELIVERIES ? queue : queue.stamped(now);
     }
 
-    private QueueState stamped(QueueState queue, SavedElement next) {
+    private QueueState stamped(QueueState queue, SavedElement next, long ownTtl) {
         long ttl = queue.ttlNanos();
         if (ttl == 0 || next.ttlNanos() == RestoreAction.DEFAULT_TTL) {
             return stamped(queue);
@@ -252,7 +252,8 @@ final class QueueExecution implements QueueAction.Handler {
             // follow.
             return queue.totalSize() > 0 ? queue : queue.backdated(now - ttl);
         }
-        return queue.backdated(now - Math.max(0, ttl - next.ttlNanos()));
+        long whole = ownTtl == 0 ? ttl : Math.min(ttl, ownTtl); // the saved time is what remains of the shorter one
+        return queue.backdated(now - Math.max(0, whole - next.ttlNanos()));
     }
 
     /** Makes room by dropping the oldest elements if the policy allows. Returns null if the new elements cannot fit. */
@@ -296,10 +297,12 @@ final class QueueExecution implements QueueAction.Handler {
         if (max < 1) {
             return Execution.invalid("a poll of " + max + " elements");
         }
-        List<Long> taken = queue.isBlocked() ? List.of() : queue.inDeliveryOrder(0, Math.min(max, MAX_POLL));
+        List<Long> next = queue.isBlocked() ? List.of() : queue.inDeliveryOrder(0, Math.min(max, MAX_POLL));
+        List<Long> taken = queue.unexpired(next, now);
         if (!taken.isEmpty()) {
-            QueueState rest =
-                    queue.usesPriorities() ? removeEach(queue, taken) : removeLowest(queue, taken.size(), false);
+            QueueState rest = queue.usesPriorities() || taken.size() < next.size()
+                    ? removeEach(queue, taken)
+                    : removeLowest(queue, taken.size(), false);
             execution.store(queue, rest.polled(taken.size()));
         }
         return new Result.Polled(queue.created(), taken);

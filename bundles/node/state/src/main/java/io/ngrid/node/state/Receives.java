@@ -31,7 +31,7 @@ final class Receives {
     }
 
     Result execute(DeliveryAction.Receive action) {
-        QueueState queue = execution.queue(action.queue());
+        QueueState queue = deliveries.withoutExpired(action.queue());
         if (queue == null || !isValid(action, action.max())) {
             return rejection(queue, action, action.max());
         }
@@ -39,7 +39,8 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
-        List<Long> ready = queue.inDeliveryOrder(0, Math.min(action.max(), DeliveryExecution.MAX_RECEIVE));
+        List<Long> ready =
+                queue.unexpired(queue.inDeliveryOrder(0, Math.min(action.max(), DeliveryExecution.MAX_RECEIVE)), now);
         for (int i = 0; i < ready.size() && !ended; i++) {
             after = lease(after, ready.get(i), action);
         }
@@ -47,13 +48,13 @@ final class Receives {
     }
 
     Result execute(DeliveryAction.ReceiveChosen action) {
-        QueueState queue = execution.queue(action.queue());
+        QueueState queue = deliveries.withoutExpired(action.queue());
         int max = action.sequences().size();
         if (queue == null || !isValid(action, max)) {
             return rejection(queue, action, max);
         }
         QueueState after = queue;
-        for (long sequence : queue.isBlocked() ? List.<Long>of() : action.sequences()) {
+        for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.unexpired(action.sequences(), now)) {
             if (hasRoom(max) && after.isReady(sequence) && (!queue.isStrict() || after.readyFrom(0) == sequence)) {
                 after = lease(after, sequence, action);
             }
@@ -62,7 +63,7 @@ final class Receives {
     }
 
     Result execute(DeliveryAction.ReceiveFollowing action) {
-        QueueState queue = execution.queue(action.queue());
+        QueueState queue = deliveries.withoutExpired(action.queue());
         if (queue == null || !isValid(action, action.max())) {
             return rejection(queue, action, action.max());
         }

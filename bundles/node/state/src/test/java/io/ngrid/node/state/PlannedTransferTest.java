@@ -91,6 +91,15 @@ class PlannedTransferTest {
                 .forEach(grid::run);
     }
 
+    @Test
+    void firstElectionOfANewClusterDelaysNoTimer() throws IOException {
+        grid.upgradeTo(FeatureLevel.LATEST);
+        grid.changeLeader(false);
+        create(FeatureLevel.LATEST);
+        startDeadlines();
+        assertThat(expiredAfter(3)).containsExactly(TIMERS);
+    }
+
     private List<String> expiredAfter(int seconds) throws IOException {
         GridState recovered = StateCodecTest.read(StateCodecTest.write(grid.state));
         assertThat(recovered).isEqualTo(grid.state);

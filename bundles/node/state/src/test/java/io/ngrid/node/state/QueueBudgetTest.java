@@ -347,6 +347,29 @@ class QueueBudgetTest {
     }
 
     @Test
+    void manySmallTemporarySubscriptionsAreEmptiedBeforeAnotherQueueIsRefused() {
+        subscribe("t.none", "region=eu");
+        for (int i = 0; i <= 100; i++) {
+            run.execute(new CatalogAction.CreateTemporary(
+                    QueueSettings.of("temporary:" + i, "bytes")
+                            .withCapacity(i == 100 ? 1 : 100_000)
+                            .withFullPolicy(FullPolicy.DROP_OLDEST)
+                            .with(DeliverySettings.UNSET.withTopic("t").withCapacityBytes(MIB)),
+                    HOUR));
+        }
+        for (int i = 0; i < 100; i++) {
+            run.execute(with(TOPIC, OfferOptions.NONE.withPriority(i % 10)));
+        }
+        for (int i = 0; i < 1_000; i++) {
+            run.execute(Item.EXPIRING.action.apply(i));
+        }
+        limits.setBudget(new QueueBudget(used(), "node-2"));
+
+        assertThat(rejection(Item.EXPIRING.action.apply(0))).isNull();
+        assertThat(emptied).as("all but the one that has little").hasSize(100);
+    }
+
+    @Test
     void callWhoseTemporaryCopiesAloneExceedTheBudgetIsRefused() {
         subscribe("t.none", "region=eu");
         run.execute(new CatalogAction.CreateTemporary(

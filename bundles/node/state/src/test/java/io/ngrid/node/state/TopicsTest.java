@@ -15,9 +15,11 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
+import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
@@ -27,6 +29,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Topics [Q36] and temporary queues [Q37] in the state machine. */
 class TopicsTest {
@@ -238,6 +243,65 @@ class TopicsTest {
                         new Result.Offered(Verdict.DONE, 1),
                         new Result.Offered(Verdict.DUPLICATE, 1),
                         new Result.Offered(Verdict.DONE, 2))));
+    }
+
+    @Test
+    void batchNeverDropsItsOwnElements() {
+        create(QueueSettings.of("q", "bytes").withCapacity(2).withFullPolicy(FullPolicy.DROP_OLDEST));
+        grid.run(TestGrid.offer("q", "old"));
+        QueueAction.OfferWith keyed = new QueueAction.OfferWith("q", TestGrid.bytes("a"), KEY, 0);
+        QueueAction.OfferWith plain = new QueueAction.OfferWith("q", TestGrid.bytes("b"), null, 0);
+
+        assertThat(grid.run(new CompositeAction.OfferEach(List.of(keyed, plain, plain))))
+                .isEqualTo(new Result.OfferedEach(List.of()));
+        assertThat(queue("q").contains(1)).isTrue();
+        grid.run(new CompositeAction.OfferEach(List.of(keyed, plain)));
+        assertThat(drain("q")).containsExactly("a", "b");
+    }
+
+    /** Neither a grace period [Q8] nor the limit of work per entry [Q7] lets an element outlive its own time to live. */
+    @ParameterizedTest
+    @CsvSource({
+        "poll, 10, true",
+        "receive, 10, true",
+        "chosen, 10, true",
+        "poll, 2500, false",
+        "receive, 2500, false",
+        "chosen, 2500, false"
+    })
+    void Q39_expiredElementIsNeverDelivered(String call, int count, boolean leaderFails) {
+        create(QueueSettings.of("q", "bytes"));
+        byte[] brief = Envelope.wrap(new byte[1], OfferOptions.NONE.withTimeToLive(Duration.ofSeconds(1)));
+        grid.run(new CompositeAction.OfferEach(
+                Collections.nCopies(count, new QueueAction.OfferWith("q", brief, null, 0))));
+        grid.run(TestGrid.offer("q", "lasting"));
+        grid.advance(2 * SECOND);
+        if (leaderFails) {
+            grid.changeLeader(false);
+        }
+
+        Action action = switch (call) {
+            case "poll" -> new QueueAction.Poll("q", 1_000);
+            case "receive" -> new DeliveryAction.Receive("q", 1_000, SECOND);
+            default -> new DeliveryAction.ReceiveChosen("q", List.of((long) count, count + 1L), SECOND);
+        };
+        assertThat(grid.run(action).elements()).containsExactly(count + 1L);
+        assertThat(grid.run(action).elements()).isEmpty();
+        assertThat(grid.state.counts(queue("q")).expired()).isEqualTo(count);
+    }
+
+    @Test
+    void Q39_restoredElementsKeepTheirAgeWhicheverTimeToLiveIsShorter() {
+        create(QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withElementTtl(Duration.ofSeconds(30))));
+        pass(100);
+        byte[] own = Envelope.wrap(new byte[1], OfferOptions.NONE.withTimeToLive(Duration.ofSeconds(25)));
+        // Both were offered 20 s ago.
+        grid.run(new RestoreAction.AddElements(
+                "q",
+                List.of(
+                        new SavedElement(own, 0, 0, false, 5 * SECOND, null, null),
+                        new SavedElement(new byte[1], 0, 0, false, 10 * SECOND, null, null))));
+        assertThat(queue("q").expiry(1)).isEqualTo(queue("q").expiry(2));
     }
 
     private static QueueSettings subscription(String name) {

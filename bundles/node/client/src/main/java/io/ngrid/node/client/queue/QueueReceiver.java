@@ -106,6 +106,9 @@ final class QueueReceiver<E> {
 
     CompletableFuture<List<Delivery<E>>> receiveChosen(List<Long> sequences, Duration lease) {
         List<Long> chosen = List.copyOf(sequences);
+        if (chosen.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
         checkCount("the number of sequences", chosen.size());
         return start(
                 new DeliveryAction.ReceiveChosen(queue, chosen, DurationLimits.lease(lease)),
@@ -115,8 +118,11 @@ final class QueueReceiver<E> {
 
     CompletableFuture<List<Delivery<E>>> receiveFollowing(
             Collection<? extends Delivery<E>> held, int max, Duration lease) {
-        checkCount("the number of deliveries", held.size());
         checkCount("max", max);
+        if (held.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        checkCount("the number of deliveries", held.size());
         List<DeliveryRef> refs =
                 held.stream().map(delivery -> unwrap(delivery).ref()).toList();
         return start(

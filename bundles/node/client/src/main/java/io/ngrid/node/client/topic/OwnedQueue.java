@@ -25,13 +25,15 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
     final String bundle;
     private final TemporaryQueues owner;
     private final DistributedQueue<E> queue;
+    private final boolean resumed;
     private final List<Callback> callbacks = new CopyOnWriteArrayList<>();
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile long missed;
     private volatile boolean lost;
     private volatile boolean released;
 
-    OwnedQueue(TemporaryQueues owner, DistributedQueue<E> queue, String bundle) {
+    OwnedQueue(TemporaryQueues owner, DistributedQueue<E> queue, String bundle, boolean resumed) {
+        this.resumed = resumed;
         this.owner = owner;
         this.queue = queue;
         this.bundle = bundle;
@@ -69,7 +71,7 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
         if (found == null) {
             askLeader();
         } else if (found.discarded() > missed) {
-            if (missed == 0) {
+            if (missed == 0 && !resumed) { // the previous node has logged what it saw
                 LOG.warn(
                         "event=elements_missed queue={} topic={}: elements were dropped, purged or failed too often. If the"
                                 + " consumer is too slow, raise the capacity, or use a durable subscription",

@@ -91,7 +91,7 @@ public final class TemporaryQueues implements AutoCloseable {
                     .withCapacity(TemporaryQueue.CAPACITY)
                     .withFullPolicy(deliveries.topic() == null ? FullPolicy.REJECT : FullPolicy.DROP_OLDEST);
             write(Result.Done.class, new CatalogAction.CreateTemporary(settings, LEASE_NANOS));
-            return own(opened, codec);
+            return own(opened, codec, false);
         }
 
         /** See {@link NGridNode#resumeTemporaryQueue}. */
@@ -103,15 +103,15 @@ public final class TemporaryQueues implements AutoCloseable {
             boolean exists = write(Result.Count.class, new CatalogAction.RenewTemporary(List.of(name), LEASE_NANOS))
                             .value()
                     > 0;
-            OwnedQueue<E> queue = own(opened, codec);
+            OwnedQueue<E> queue = own(opened, codec, true);
             if (!exists) {
                 queue.lose();
             }
             return queue;
         }
 
-        private <E> OwnedQueue<E> own(QueueSettings opened, Codec<E> codec) {
-            OwnedQueue<E> queue = new OwnedQueue<>(TemporaryQueues.this, node.queue(opened, codec), bundle);
+        private <E> OwnedQueue<E> own(QueueSettings opened, Codec<E> codec, boolean resumed) {
+            OwnedQueue<E> queue = new OwnedQueue<>(TemporaryQueues.this, node.queue(opened, codec), bundle, resumed);
             add(queue);
             return queue;
         }

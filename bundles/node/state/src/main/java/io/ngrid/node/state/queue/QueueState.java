@@ -302,6 +302,16 @@ public final class QueueState {
         return first == null ? Long.MAX_VALUE : first.key;
     }
 
+    /** Omits the elements whose own time to live ends by the given time. Returns the same list if the queue has none. */
+    public List<Long> unexpired(List<Long> sequences, long time) {
+        return firstExpired(time) == Long.MAX_VALUE
+                ? sequences
+                : sequences.stream()
+                        .filter(sequence ->
+                                Objects.requireNonNullElse(options().expiries().get(sequence), Long.MAX_VALUE) > time)
+                        .toList();
+    }
+
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
         long end = Math.min(deliveries.earliestDeadline(), options().expiries().aggregate());
