@@ -11,4 +11,11 @@ public interface BundleAware {
      * @return a node that shares everything else with this one
      */
     NGridNode forBundle(String bundle);
+
+    /**
+     * Waits a limited time until the node's lists of queues, topics and maps include every change that was acknowledged before this call.
+     *
+     * @since 1.5
+     */
+    default void catchUp() {}
 }

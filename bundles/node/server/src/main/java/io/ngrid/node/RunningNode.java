@@ -210,6 +210,11 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public void catchUp() {
+        var unused = statusNow();
+    }
+
+    @Override
     public List<NodeReport> reports() {
         return parts.management.reports();
     }

@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The consumers on this node, by queue and bundle. Those of temporary queues are not reported. Thread-safe. */
+/** The consumers on this node, by queue and bundle. Thread-safe. */
 public final class Consumers {
     /** Keeps a report far below the frame limit. */
     public static final int MAX_REPORTED = 10_000;
@@ -21,18 +22,19 @@ public final class Consumers {
     private record Key(String queue, String bundle) {}
 
     private final Map<Key, ConsumerMeter> meters = new ConcurrentHashMap<>();
-    private final ConsumerMeter unreported = new ConsumerMeter(0);
 
     /** Returns the source of a meter. Idle meters are discarded, so callers must not keep one. */
     public Supplier<ConsumerMeter> of(String queue, String bundle, LongSupplier clock) {
-        if (Names.isTemporary(queue)) { // a meter each would outlive thousands of short-lived queues
-            return () -> unreported;
-        }
         Key key = new Key(queue, bundle);
         return () -> {
             ConsumerMeter meter = meters.get(key);
             return meter != null ? meter : meters.computeIfAbsent(key, absent -> new ConsumerMeter(clock.getAsLong()));
         };
+    }
+
+    /** Discards the meters of temporary queues that no longer exist, because there can be thousands per second. */
+    public void forgetTemporary(Predicate<String> exists) {
+        meters.keySet().removeIf(key -> Names.isTemporary(key.queue()) && !exists.test(key.queue()));
     }
 
     /** Lists the active consumers, and discards those that have been idle for ten minutes. */
@@ -50,11 +52,17 @@ public final class Consumers {
                 .toList();
     }
 
-    /** The handling times by queue, summed over its bundles. */
+    /** The handling times by queue, summed over its bundles. Omits temporary queues. */
     public List<LatencyHistogram> histograms() {
         Map<String, LatencyHistogram> byQueue = new TreeMap<>();
-        meters.forEach((key, meter) -> byQueue.merge(
-                key.queue(), meter.handling.histogram(LatencyHistogram.Kind.HANDLING, key.queue()), Consumers::sum));
+        meters.forEach((key, meter) -> {
+            if (!Names.isTemporary(key.queue())) {
+                byQueue.merge(
+                        key.queue(),
+                        meter.handling.histogram(LatencyHistogram.Kind.HANDLING, key.queue()),
+                        Consumers::sum);
+            }
+        });
         return List.copyOf(byQueue.values());
     }
 
