@@ -10,6 +10,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.WriteCost;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@link OverloadedException}. Threads that complete futures must not block, so they get it immediately.
  */
 public final class EventLoopClient implements GridClient {
+    /** The node then has about as many copies in flight as it can have calls. */
+    private static final long COPY_BYTES = MAX_PENDING_BYTES / MAX_PENDING_CALLS;
 
     private static final long MAX_NANOS = Long.MAX_VALUE / 4;
 
@@ -63,7 +66,7 @@ public final class EventLoopClient implements GridClient {
     private final PendingCall.Owner owner = new PendingCall.Owner() {
         @Override
         public void onCompleted(PendingCall<?> call) {
-            limiter.release(call.bytes());
+            limiter.release(call.weight);
         }
 
         @Override
@@ -230,11 +233,12 @@ public final class EventLoopClient implements GridClient {
     }
 
     private <T> CompletableFuture<T> submit(PendingCall<T> call, boolean interruptible) {
+        call.weight = call.bytes() + (call instanceof PendingWrite write ? copiesWeight(write.action) : 0);
         try {
             long maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
                     ? 0
                     : call.definiteDeadline() - nanoTime.getAsLong();
-            if (!limiter.acquire(call.bytes(), maxWaitNanos, interruptible)) {
+            if (!limiter.acquire(call.weight, maxWaitNanos, interruptible)) {
                 return CompletableFuture.failedFuture(
                         new OverloadedException("not executed: too many operations are pending on this node"));
             }
@@ -247,12 +251,22 @@ public final class EventLoopClient implements GridClient {
             submitted = inbox.submit(call);
         } finally {
             if (!submitted) {
-                limiter.release(call.bytes());
+                limiter.release(call.weight);
             }
         }
         return submitted
                 ? call
                 : CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
+    }
+
+    /** Otherwise the pending publications to a topic with many subscriptions could delay all other calls by minutes [R7]. */
+    private long copiesWeight(Action action) {
+        GridState state = state();
+        if (state == null || state.subscriptions().byTopic().isEmpty()) {
+            return 0;
+        }
+        WriteCost cost = WriteCost.of(state, action);
+        return cost.copies() <= 1 ? 0 : cost.bytes() - action.bytes() + (cost.copies() - 1) * COPY_BYTES;
     }
 
     private static long clamp(long nanos) {

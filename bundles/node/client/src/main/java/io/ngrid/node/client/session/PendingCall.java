@@ -41,6 +41,9 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
 
     final Owner owner;
 
+    /** What it counts against the node's limit on pending bytes. Set before it is submitted. */
+    long weight;
+
     /** Whether completing it only unblocks a thread. Set by that thread, possibly after the call has completed. */
     volatile boolean awaited;
 

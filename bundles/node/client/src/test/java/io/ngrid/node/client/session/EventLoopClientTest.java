@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.OneNodeGrid;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
@@ -31,6 +35,9 @@ class EventLoopClientTest {
         final List<PendingCall<?>> cancelled = new ArrayList<>();
         boolean closed;
 
+        @Nullable
+        GridState state;
+
         @Override
         public synchronized boolean submit(PendingCall<?> call) {
             calls.add(call);
@@ -44,7 +51,7 @@ class EventLoopClientTest {
 
         @Override
         public @Nullable GridState state() {
-            return null;
+            return state;
         }
 
         synchronized PendingWrite write(int index) {
@@ -83,6 +90,29 @@ class EventLoopClientTest {
         assertThat(inbox.calls).hasSize(2);
         inbox.write(0).succeed(OK);
         assertThat(client.write(offer(1), SECOND)).isNotDone();
+    }
+
+    @Test
+    void publicationCountsForEachOfItsCopies() {
+        try (OneNodeGrid grid = new OneNodeGrid()) {
+            grid.raiseLevel();
+            for (int i = 0; i < 10; i++) {
+                QueueSettings subscription =
+                        QueueSettings.of("s" + i, "bytes").with(DeliverySettings.UNSET.withTopic("t"));
+                grid.client
+                        .write(new CatalogAction.CreateQueue(subscription), HOUR)
+                        .join();
+            }
+            inbox.state = grid.state();
+        }
+        EventLoopClient client = limitedClient(100, 20_000);
+        QueueAction.Offer publication = new QueueAction.Offer("topic:t", List.of(new byte[1]));
+        assertThat(client.write(publication, 0)).isNotDone();
+        assertThat(client.write(publication, 0)).isNotDone();
+        assertThatThrownBy(client.write(publication, 0)::join).hasCauseInstanceOf(OverloadedException.class);
+        assertThat(client.write(offer(1), 0)).isNotDone();
+        inbox.write(0).succeed(OK);
+        assertThat(client.write(publication, 0)).isNotDone();
     }
 
     @Test
