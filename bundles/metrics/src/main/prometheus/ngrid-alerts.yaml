@@ -125,7 +125,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has rejected a configuration file or certificate."
+          summary: "{{ $labels.instance }} has rejected a configuration file, certificate or listener service."
           description: Correct it before the node restarts. ngrid:check names it.
 
   # Every node holds every queue, so nodes are combined by max. A node that is not ready may have outdated figures.

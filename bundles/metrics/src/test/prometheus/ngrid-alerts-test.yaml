@@ -251,7 +251,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: ngrid, instance: a, severity: warning}
             exp_annotations:
-              summary: a has rejected a configuration file or certificate.
+              summary: a has rejected a configuration file, certificate or listener service.
               description: Correct it before the node restarts. ngrid:check names it.
   - interval: 1m
     input_series:

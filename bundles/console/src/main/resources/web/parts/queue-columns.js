@@ -14,7 +14,7 @@ export const isTemporary = (queue) => queue.remainingMillis >= 0;
 export const sizeOf = (queue) => queue.ready + queue.delayed + queue.inFlight;
 
 /**
- * The consumers of a temporary queue are not reported.
+ * A temporary queue needs no consumer, because it disappears with its owner.
  * @param {Queue} queue
  */
 export const unconsumed = (queue) => queue.consumers === 0 && !queue.source && !isTemporary(queue);

@@ -30,7 +30,7 @@ public interface NodeMXBean {
     @Description("Explains the state or a problem; empty if the node is healthy.")
     String getReason();
 
-    @Description("Rejected configuration files, each with the error and the settings in effect instead.")
+    @Description("Rejected configuration files and listener services, each with the error and what applies instead.")
     List<String> getRefusedFiles();
 
     @Description("The current leader; empty if there is none.")

@@ -26,7 +26,7 @@ final class NodeMetrics {
                 monitoring.readiness().stream().allMatch(HealthCheck::ok));
         out.gauge(
                 "refused_files",
-                "Rejected configuration files and certificates.",
+                "Rejected configuration files, certificates and listener services.",
                 monitoring.refusedFiles().size());
         log(status, out);
         monitoring.nodes().stream().filter(NodeSummary::local).forEach(node -> resources(node, out));

@@ -23,19 +23,27 @@ import org.osgi.framework.wiring.BundleWiring;
 final class BundleStopHook implements EventHook {
     private final Bundle services;
     private final Runnable closeAll;
+    private final Runnable onShutdown;
     private final Consumer<Bundle> closeBundle;
 
-    private BundleStopHook(Bundle services, Runnable closeAll, Consumer<Bundle> closeBundle) {
+    private BundleStopHook(Bundle services, Runnable closeAll, Runnable onShutdown, Consumer<Bundle> closeBundle) {
         this.services = services;
         this.closeAll = closeAll;
+        this.onShutdown = onShutdown;
         this.closeBundle = closeBundle;
     }
 
     static ServiceRegistration<EventHook> register(
             BundleContext context, Runnable closeAll, Consumer<Bundle> closeBundle) {
+        return register(context, closeAll, () -> {}, closeBundle);
+    }
+
+    /** Also runs {@code onShutdown} when the framework begins to stop, while the node is still running. */
+    static ServiceRegistration<EventHook> register(
+            BundleContext context, Runnable closeAll, Runnable onShutdown, Consumer<Bundle> closeBundle) {
         return context.registerService(
                 EventHook.class,
-                new BundleStopHook(context.getBundle(), closeAll, closeBundle),
+                new BundleStopHook(context.getBundle(), closeAll, onShutdown, closeBundle),
                 FrameworkUtil.asDictionary(
                         Map.of(Constants.SERVICE_RANKING, Integer.MAX_VALUE))); // extenders use hooks too
     }
@@ -48,6 +56,9 @@ final class BundleStopHook implements EventHook {
         Bundle bundle = event.getBundle();
         if (stopsServices(bundle)) {
             closeAll.run();
+            if (bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
+                onShutdown.run();
+            }
         } else {
             closeBundle.accept(bundle);
         }

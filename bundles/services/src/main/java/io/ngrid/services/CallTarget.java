@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
 import java.util.List;
 
@@ -20,6 +21,11 @@ interface CallTarget {
 
     /** Returns the name of the queue, topic or map, which is available without a node. */
     String name();
+
+    /** Returns the exception for the caller, which may give better advice than the cluster can. */
+    default ConfigurationException explain(ConfigurationException rejection) {
+        return rejection;
+    }
 
     /** Refreshes the settings from a node. Returns true if the object must be reopened. */
     boolean refreshFrom(NGridNode node);

@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.OutOfMemory;
@@ -56,6 +57,13 @@ final class CurrentNode implements AutoCloseable {
     @Nullable
     NGridNode get() {
         return node;
+    }
+
+    /** After a restart, a node serves calls before its lists of queues and topics are current. Blocks for a limited time. */
+    static void catchUp(NGridNode node) {
+        if (node instanceof BundleAware current) {
+            current.catchUp();
+        }
     }
 
     /** The consumers of all queue services. Each is owned by the per-bundle view of its queue. */

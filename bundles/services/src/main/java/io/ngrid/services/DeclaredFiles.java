@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.cm.ManagedService;
 import org.osgi.service.cm.ManagedServiceFactory;
@@ -65,7 +66,8 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
     private void read(String file, ConfigFile content) {
         Runnable previous = retractions.get(file);
         try {
-            retractions.put(file, objects.declare(parser.apply(content), content.source()));
+            S settings = parser.apply(content);
+            retractions.put(file, objects.declare(settings, content.source(), completion(settings, content)));
             if (previous != null) {
                 previous.run(); // the previous declaration may have had a different name
             }
@@ -79,6 +81,11 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
                 refused.refuse(file, reason);
             }
         }
+    }
+
+    /** Supplies the settings of a file together with those that it inherits, or null while those are unknown. */
+    Supplier<@Nullable S> completion(S settings, ConfigFile content) {
+        return () -> settings;
     }
 
     private void retryRejected() {

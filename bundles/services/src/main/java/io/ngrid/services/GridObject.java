@@ -5,6 +5,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import java.util.Hashtable;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -31,10 +32,13 @@ final class GridObject<S> {
 
     private final ObjectKind<S> kind;
     private final String name;
+    private final Supplier<String> namesake;
+    private @Nullable S declared;
+    private Supplier<@Nullable S> completion = () -> null;
     private @Nullable S file;
     private @Nullable String source;
     private @Nullable S cluster;
-    private @Nullable Effective<S> effective;
+    private volatile @Nullable Effective<S> effective;
     private @Nullable ConfigurationException conflict;
     private @Nullable String refusal;
     private @Nullable NGridNode reportedBy;
@@ -43,6 +47,16 @@ final class GridObject<S> {
     private @Nullable Hashtable<String, Object> published;
 
     GridObject(ObjectKind<S> kind, String name) {
+        this(kind, name, () -> "");
+    }
+
+    /**
+     * Creates an object that does not exist yet.
+     *
+     * @param namesake supplies the end of an error message if an object of another kind has the same name
+     */
+    GridObject(ObjectKind<S> kind, String name, Supplier<String> namesake) {
+        this.namesake = namesake;
         this.kind = kind;
         this.name = name;
     }
@@ -68,8 +82,8 @@ final class GridObject<S> {
         return cluster != null;
     }
 
-    /** Whether it is declared or in the cluster. */
-    synchronized boolean exists() {
+    /** Whether it is declared or in the cluster. Takes no lock, because a queue and a topic ask this of each other. */
+    boolean exists() {
         return effective != null;
     }
 
@@ -87,20 +101,57 @@ final class GridObject<S> {
     }
 
     /** Applies the settings of a file, replacing any earlier settings from the same file. */
-    synchronized void declare(S settings, String from) {
+    void declare(S settings, String from) {
+        declare(settings, from, () -> settings);
+    }
+
+    /**
+     * Applies a file that takes some settings from its topic.
+     *
+     * @param completed supplies all settings, or null while the topic is unknown
+     */
+    synchronized void declare(S settings, String from, Supplier<@Nullable S> completed) {
         if (source != null && !source.equals(from)) {
             throw new ConfigurationException(from + ": name = " + name + " is not allowed: the " + kind.label() + " "
                     + name + " is already declared in " + source);
         }
-        file = settings;
+        declared = settings;
+        completion = completed;
+        file = completed.get();
         source = from;
         proposedTo = null;
         reconcile();
     }
 
+    /** Updates the settings that the file takes from its topic. */
+    synchronized void complete() {
+        S completed = completion.get();
+        if (!Objects.equals(completed, file)) {
+            file = completed;
+            proposedTo = null;
+            reconcile();
+        }
+    }
+
+    /** Returns why the file cannot be applied until its topic is known, or null. */
+    synchronized @Nullable String incomplete() {
+        return declared == null || file != null
+                ? null
+                : source + ": topic " + kind.topic(declared) + " does not exist, so the queue cannot take its codec;"
+                        + " declare or create the topic, or add its codec and classes to this file";
+    }
+
+    /** The settings of its file and of the cluster, even if they conflict. Null if it does not exist. */
+    @Nullable
+    Effective<S> known() {
+        return effective;
+    }
+
     /** Removes the settings of a file, unless they have been replaced since. */
-    synchronized void retract(S declared) {
-        if (file == declared) {
+    synchronized void retract(S settings) {
+        if (declared == settings) {
+            declared = null;
+            completion = () -> null;
             file = null;
             source = null;
             reconcile();
@@ -177,11 +228,12 @@ final class GridObject<S> {
         if (conflict != null) {
             throw new ConfigurationException(String.valueOf(conflict.getMessage()), conflict);
         }
-        if (effective == null) {
-            throw new ConfigurationException(
-                    kind.label() + " " + name + " was deleted or never existed: declare it in a file, or create it");
+        Effective<S> current = effective;
+        if (current == null) {
+            throw new ConfigurationException(kind.label() + " " + name
+                    + " was deleted or never existed: declare it in a file, or create it" + namesake.get());
         }
-        return effective;
+        return current;
     }
 
     /** Returns why the file conflicts with the cluster or its object cannot be created, or null. */

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
@@ -34,6 +35,8 @@ final class GridObjects<S> {
     private final Queue<GridObject<S>> unsupported = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean retryPending = new AtomicBoolean();
     private final AtomicBoolean recheckPending = new AtomicBoolean();
+    private volatile @Nullable GridObjects<?> similar;
+    private volatile boolean serving;
 
     /**
      * Creates an empty registry.
@@ -56,8 +59,13 @@ final class GridObjects<S> {
      * @throws io.ngrid.api.ConfigurationException if another file declares the same object
      */
     Runnable declare(S settings, String source) {
+        return declare(settings, source, () -> settings);
+    }
+
+    /** See {@link GridObject#declare(Object, String, Supplier)}. */
+    Runnable declare(S settings, String source, Supplier<@Nullable S> completed) {
         GridObject<S> object = object(kind.name(settings));
-        object.declare(settings, source);
+        object.declare(settings, source, completed);
         refresh.run();
         return () -> {
             object.retract(settings);
@@ -84,7 +92,24 @@ final class GridObjects<S> {
 
     /** Returns the object with this name, whether or not it has been declared. */
     GridObject<S> object(String name) {
-        return objects.computeIfAbsent(name, key -> new GridObject<>(kind, key));
+        return objects.computeIfAbsent(name, key -> new GridObject<>(kind, key, () -> namesake(key)));
+    }
+
+    boolean exists(String name) {
+        GridObject<S> object = objects.get(name);
+        return object != null && object.exists();
+    }
+
+    /** Makes the error for a missing object mention one of another kind that has its name. */
+    void distinguishFrom(GridObjects<?> other) {
+        similar = other;
+    }
+
+    private String namesake(String name) {
+        GridObjects<?> other = similar;
+        return other != null && other.exists(name)
+                ? "; " + name + " is a " + other.kind.label() + ", which ngrid." + other.kind.label() + " selects"
+                : "";
     }
 
     /**
@@ -94,11 +119,13 @@ final class GridObjects<S> {
     void refresh(BundleContext context, CurrentNode nodes) {
         NGridNode node = nodes.get();
         Map<String, S> listed = new HashMap<>();
+        objects.values().forEach(GridObject::complete);
         if (node != null) {
             kind.list(node).forEach(settings -> listed.put(kind.name(settings), settings));
             listed.keySet().forEach(this::object);
             objects.values().forEach(object -> object.refreshFrom(node, listed.get(object.name())));
         }
+        serving = node != null && node.canServe();
         objects.values().forEach(this::reportConflict); // first, because a registration may wait for the cluster
         for (GridObject<S> object : objects.values()) {
             if (node == null) {
@@ -117,6 +144,9 @@ final class GridObjects<S> {
     /** Synchronized, so that a report cannot overwrite a later one from the other thread. */
     private synchronized void reportConflict(GridObject<S> object) {
         String reason = object.conflict();
+        if (reason == null && serving) { // otherwise the cluster may have the topic
+            reason = object.incomplete();
+        }
         if (reason == null) {
             refused.accept(id(object));
         } else {
@@ -136,6 +166,11 @@ final class GridObjects<S> {
         }
         proposals.submit(() -> {
             try {
+                if (kind.topic(settings) != null && listed == null && !isStillMissing(object, node)) {
+                    object.resetProposal();
+                    retryLater();
+                    return;
+                }
                 kind.create(node, settings);
                 if (!kind.list(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
                     if (kind.topic(settings) == null) {
@@ -147,7 +182,7 @@ final class GridObjects<S> {
                 }
             } catch (ConfigurationException e) {
                 if (kind.topic(settings) != null) { // the conflict may be with the topic or another subscription
-                    refuse(object, e);
+                    refuse(object, kind.explain(settings, e));
                 } else if (kind.find(node, object.name()) != null) {
                     LOG.debug(
                             "{} {} exists with other settings",
@@ -165,6 +200,15 @@ final class GridObjects<S> {
                 retryLater();
             }
         });
+    }
+
+    /** A restarted node learns late of recent creations. Proposing one again with other settings would be rejected. */
+    private boolean isStillMissing(GridObject<S> object, NGridNode node) {
+        if (!node.canServe()) {
+            return false;
+        }
+        CurrentNode.catchUp(node);
+        return kind.find(node, object.name()) == null;
     }
 
     private void refuse(GridObject<S> object, NGridException rejection) {

@@ -44,6 +44,9 @@ public final class GridServices {
      */
     static final String DRAINING = "ngrid.draining";
 
+    /** A stopping container does not wait longer for deletions, because the leases expire anyway. */
+    private static final long UNSUBSCRIBE_MILLIS = 1_000;
+
     private final CurrentNode nodes = new CurrentNode();
     private final ProposalExecutor proposals = new ProposalExecutor();
     private final AtomicBoolean refreshPending = new AtomicBoolean();
@@ -56,13 +59,17 @@ public final class GridServices {
     private final BundleContext context;
     private final ThreadPoolExecutor registrar;
     private final ServiceRegistration<?> hook;
+    private final RefusedFiles refused;
+    private volatile @Nullable Runnable listenerCheck;
 
     @Activate
     public GridServices(BundleContext context) {
         this.context = context;
-        RefusedFiles refused = new RefusedFiles(context);
+        refused = new RefusedFiles(context);
         queues = new GridObjects<>(ObjectKind.QUEUE, proposals, this::refresh, refused);
         topics = new GridObjects<>(ObjectKind.TOPIC, proposals, this::refresh, refused);
+        queues.distinguishFrom(topics);
+        topics.distinguishFrom(queues);
         maps = new GridObjects<>(ObjectKind.MAP, proposals, this::refresh, refused);
         readiness = new Readiness(context, this::refresh, proposals);
         registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
@@ -74,7 +81,34 @@ public final class GridServices {
         hook = BundleStopHook.register(
                 context,
                 nodes.workers()::closeAll,
+                this::unsubscribeListeners,
                 bundle -> nodes.workers().close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle)));
+    }
+
+    /** The node may stop before the listeners are unregistered, and could then no longer delete their subscriptions. */
+    private void unsubscribeListeners() {
+        Thread thread = new Thread(() -> subscribers.forEach(TopicConsumer::unsubscribe), "ngrid-services-shutdown");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            thread.join(UNSUBSCRIBE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Records that all listener services that were registered earlier have been started. {@code ClusterReady} waits for that.
+     *
+     * @param check runs at each refresh; null when listener services are no longer tracked
+     */
+    void trackListeners(@Nullable Runnable check) {
+        listenerCheck = check;
+        refresh();
+    }
+
+    ListenerReport newReport() {
+        return new ListenerReport(refused);
     }
 
     GridObjects<QueueSettings> queues() {
@@ -160,13 +194,19 @@ public final class GridServices {
                 queues.refresh(context, nodes);
                 maps.refresh(context, nodes);
                 subscribers.forEach(TopicConsumer::wakeUp);
+                Runnable check = listenerCheck;
+                if (check != null) {
+                    check.run();
+                }
                 readiness.update(nodes.get(), this::isSubscribing, nodes.operationTimeoutNanos());
             });
         }
     }
 
     private boolean isSubscribing() {
-        return queues.awaitsTopic() || subscribers.stream().anyMatch(TopicConsumer::isPending);
+        return listenerCheck == null
+                || queues.awaitsTopic()
+                || subscribers.stream().anyMatch(TopicConsumer::isPending);
     }
 
     @Deactivate

@@ -134,6 +134,12 @@ record ListenerSettings(@Nullable String queue, @Nullable Topic topic, ConsumerS
         if (subscription == null && properties.has(SUBSCRIPTION)) { // an unset variable must not make it temporary
             throw properties.refused(SUBSCRIPTION, "", "a name; for a temporary subscription, omit the property");
         }
+        if (subscription != null && Topics.queueName(topic, subscription).matches(".*\\.dlq\\d*")) {
+            throw properties.refused(
+                    SUBSCRIPTION,
+                    subscription,
+                    "a name that is not that of a dead-letter queue; to consume dead letters, use " + QUEUE);
+        }
         if (subscription != null && capacity != null) {
             throw properties.refused(
                     CAPACITY_BYTES,

@@ -32,6 +32,7 @@ final class ListenerSubscription {
     private @Nullable TemporaryQueue<Object> temporary;
     private @Nullable DistributedQueue<Object> durable;
     private boolean hasOwnFilter;
+    private boolean wasSubscribed;
 
     /**
      * Creates an instance without contacting the cluster.
@@ -48,6 +49,17 @@ final class ListenerSubscription {
         this.onMissed = onMissed;
         this.topic = grid.topics().object(wanted.name());
         this.service = (DistributedTopic<Object>) new GridServiceFactory(topic, grid.nodes()).serviceFor(client);
+        String name = wanted.subscription();
+        String prefix = wanted.name() + ".";
+        if (name != null && name.startsWith(prefix) && name.length() > prefix.length()) {
+            LOG.warn(
+                    "{}: ngrid.subscription = {} selects the queue {}; for the queue {}, set ngrid.subscription = {}",
+                    source,
+                    name,
+                    prefix + name,
+                    name,
+                    name.substring(prefix.length()));
+        }
     }
 
     String topic() {
@@ -102,47 +114,89 @@ final class ListenerSubscription {
         GridObject<QueueSettings> queue = grid.queues().object(Topics.queueName(wanted.name(), name));
         QueueSettings stored = queue.clusterSettings();
         DistributedQueue<Object> current = durable;
-        if (current == null || (stored != null && stored.deliveries().topic() == null)) {
+        if (current == null || (stored != null && !isSubscribed(stored))) {
             subscribe(node, queue, name);
             current = current != null ? current : handler().topicSubscriptions().durable(queue.name());
             durable = current;
-        } else if (stored != null && wanted.filter() != null) {
-            boolean own = filter(stored).equals(wanted.filter());
-            if (hasOwnFilter && !own) {
-                warnOfFilter(
-                        stored, "another listener or an operator has changed it, and the cluster's filter applies");
-            }
-            hasOwnFilter = own;
+        } else if (stored == null) {
+            wasSubscribed = false;
+            var unused = current.sizeAsLong(); // fails if it was deleted, which this node's list cannot prove
+        } else {
+            wasSubscribed = true;
+            checkFilter(stored);
         }
         return current;
     }
 
+    private boolean isSubscribed(@Nullable QueueSettings stored) {
+        return stored != null && wanted.name().equals(stored.deliveries().topic());
+    }
+
+    private void checkFilter(QueueSettings stored) {
+        boolean own = filter(stored).equals(wanted.filter());
+        if (hasOwnFilter && !own) {
+            warnOfFilter(stored, "another listener or an operator has changed it, and the cluster's filter applies");
+        }
+        hasOwnFilter = own;
+    }
+
     private void subscribe(NGridNode node, GridObject<QueueSettings> queue, String name) {
         TopicSettings ofTopic = topic.effective().settings();
+        queue.complete();
         queue.refreshFrom(node);
         QueueSettings stored = queue.clusterSettings();
         // With the settings of its file, which could not change the capacity of a queue that already exists.
         QueueSettings settings = queue.exists()
                 ? queue.effective().settings()
                 : QueueSettings.of(queue.name(), ofTopic.codec()).withClasses(ofTopic.classes());
-        DeliverySettings deliveries = settings.deliveries();
-        if (deliveries.topic() != null && !deliveries.topic().equals(wanted.name())) {
-            throw new ConfigurationException("queue " + queue.name() + " subscribes to topic " + deliveries.topic()
-                    + "; choose another ngrid.subscription");
-        }
+        checkUsable(node, settings, ofTopic, stored != null);
         HeaderFilter filter = wanted.filter();
-        if (stored == null || stored.deliveries().topic() == null) {
-            DeliverySettings subscribed = deliveries.withTopic(wanted.name());
-            boolean setsFilter =
-                    filter != null && (stored == null || stored.deliveries().filter() == null);
-            node.createQueue(
-                    ObjectKind.QUEUE.stored(settings.with(setsFilter ? subscribed.withFilter(filter) : subscribed)));
+        boolean hadFilter = stored != null && stored.deliveries().filter() != null;
+        if (!isSubscribed(stored)) {
+            DeliverySettings subscribed = settings.deliveries().withTopic(wanted.name());
+            node.createQueue(ObjectKind.QUEUE.stored(
+                    settings.with(filter != null && !hadFilter ? subscribed.withFilter(filter) : subscribed)));
+            if (wasSubscribed) {
+                LOG.warn(
+                        "{} has subscribed queue {} to topic {} again; to end the subscription, first stop its listeners"
+                                + " in all containers",
+                        source,
+                        queue.name(),
+                        wanted.name());
+            }
+            CurrentNode.catchUp(node);
+            queue.refreshFrom(node);
         }
+        wasSubscribed = isSubscribed(queue.clusterSettings());
         if (filter != null) {
             var unused = service.subscribe(name, filter);
-            if (stored != null && !filter(stored).equals(filter)) {
+            if (stored != null && hadFilter && !filter(stored).equals(filter)) {
                 warnOfFilter(stored, "this listener has replaced it, for all containers");
             }
+        }
+    }
+
+    /** Rejects a queue that cannot become this subscription, without a request that the audit log would record at each retry. */
+    private void checkUsable(NGridNode node, QueueSettings queue, TopicSettings ofTopic, boolean inCluster) {
+        String name = queue.name();
+        String subscribed = queue.deliveries().topic();
+        String problem = null;
+        if (subscribed != null && !subscribed.equals(wanted.name())) {
+            problem = "subscribes to topic " + subscribed + ";";
+        } else if (subscribed == null
+                && node.queues().stream()
+                        .anyMatch(other -> name.equals(other.deliveries().deadLetters()))) {
+            problem = "is a dead-letter queue;";
+        } else if (!queue.codec().equals(ofTopic.codec())) {
+            problem = "has the codec " + queue.codec() + ", but the topic has " + ofTopic.codec() + "; "
+                    + (inCluster
+                            ? "while it is empty, run ngrid:queue-set "
+                                    + ObjectKind.codecOptions(ofTopic.codec(), ofTopic.classes()) + " " + name
+                            : "give its file the line topic = " + wanted.name() + " and no codec")
+                    + ", or";
+        }
+        if (problem != null) {
+            throw new ConfigurationException("queue " + name + " " + problem + " choose another ngrid.subscription");
         }
     }
 

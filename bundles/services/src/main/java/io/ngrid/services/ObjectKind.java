@@ -126,6 +126,22 @@ abstract class ObjectKind<S> {
     /** Creates the object in the cluster or extends its classes. Blocks until the cluster responds. */
     abstract void create(NGridNode node, S settings);
 
+    /** Returns the error to report for a rejected creation. */
+    ConfigurationException explain(S settings, ConfigurationException rejection) {
+        return rejection;
+    }
+
+    /** Whether the cluster has rejected a call because the queue was deleted. */
+    static boolean isDeletion(String queue, ConfigurationException rejection) {
+        return String.valueOf(rejection.getMessage()).startsWith("queue " + queue + " was deleted");
+    }
+
+    /** The options of a shell command that give a queue a codec and its classes. */
+    static String codecOptions(String codec, List<String> classes) {
+        return "--codec " + codec
+                + (classes.isEmpty() ? "" : " --classes '" + String.join(",", ClassEntry.stored(classes)) + "'");
+    }
+
     /** Returns the settings of the file that are not in effect. */
     final SettingsDiff differences(S file, S effective) {
         return SettingsDiff.of(table, file, effective);
@@ -186,6 +202,18 @@ abstract class ObjectKind<S> {
         @Nullable
         String topic(QueueSettings settings) {
             return settings.deliveries().topic();
+        }
+
+        /** The cluster advises a command that would create a plain queue of strings. */
+        @Override
+        ConfigurationException explain(QueueSettings settings, ConfigurationException rejection) {
+            String name = settings.name();
+            return topic(settings) == null || !isDeletion(name, rejection)
+                    ? rejection
+                    : new ConfigurationException("queue " + name
+                            + " was deleted; create it again with ngrid:queue-create --topic "
+                            + topic(settings) + " " + codecOptions(settings.codec(), settings.classes()) + " " + name
+                            + " and the file's other settings, or delete the file");
         }
 
         @Override

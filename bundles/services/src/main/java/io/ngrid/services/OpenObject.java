@@ -129,6 +129,17 @@ final class OpenObject<S> implements CallTarget {
         return grid.refreshFrom(node);
     }
 
+    /** The cluster does not remember that a deleted queue was a subscription, and advises creating a plain queue. */
+    @Override
+    public ConfigurationException explain(ConfigurationException rejection) {
+        if (subscription == null || !ObjectKind.isDeletion(name(), rejection)) {
+            return rejection;
+        }
+        return new ConfigurationException(
+                "queue " + name() + " was deleted; create it again with ngrid:topic-subscribe " + grid.name() + " "
+                        + name().substring(grid.name().length() + 1) + ", or stop referring to it");
+    }
+
     boolean isUsedBy(Bundle bundle) {
         return client.loader() instanceof BundleReference owner && bundle.equals(owner.getBundle());
     }

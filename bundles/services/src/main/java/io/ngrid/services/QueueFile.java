@@ -1,8 +1,12 @@
 package io.ngrid.services;
 
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.settings.Settings;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.cm.ManagedService;
 import org.osgi.service.cm.ManagedServiceFactory;
@@ -98,9 +102,35 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
         String filter() default "all";
     }
 
+    private final GridObjects<TopicSettings> topics;
+
     @Activate
     public QueueFile(BundleContext bundle, @Reference GridServices grid) {
         super(PID, grid.queues(), Settings.QUEUE::read, new RefusedFiles(bundle));
+        topics = grid.topics();
+    }
+
+    /** A subscription that names no codec has the codec and classes of its topic. */
+    @Override
+    Supplier<@Nullable QueueSettings> completion(QueueSettings settings, ConfigFile content) {
+        String name = settings.deliveries().topic();
+        if (name == null || !content.delivered("codec").isEmpty()) {
+            return () -> settings;
+        }
+        GridObject<TopicSettings> topic = topics.object(name);
+        return () -> inherit(settings, topic.known());
+    }
+
+    private static @Nullable QueueSettings inherit(
+            QueueSettings queue, GridObject.@Nullable Effective<TopicSettings> topic) {
+        if (topic == null) {
+            return null;
+        }
+        TopicSettings file = topic.file(); // only it has this container's names for renamed classes
+        TopicSettings from =
+                file != null && file.codec().equals(topic.settings().codec()) ? file : topic.settings();
+        return new QueueSettings(
+                queue.name(), from.codec(), from.classes(), queue.capacity(), queue.fullPolicy(), queue.deliveries());
     }
 
     @Deactivate

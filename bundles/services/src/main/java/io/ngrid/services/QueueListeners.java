@@ -5,6 +5,8 @@ import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -45,16 +47,23 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         private final QueueListener<Object> listener;
         private volatile @Nullable ListenerSettings settings;
         private volatile @Nullable QueueConsumer consumer;
+        private final ListenerReport properties;
+        private final ListenerReport queue;
+        private volatile String source = "";
         private boolean removed;
 
-        Running(QueueListener<Object> listener) {
+        Running(QueueListener<Object> listener, GridServices grid) {
             this.listener = listener;
+            this.properties = grid.newReport();
+            this.queue = grid.newReport();
         }
     }
 
     private final GridServices grid;
     private final BundleContext context;
     private final ServiceTracker<QueueListener<Object>, Running> listeners;
+
+    private final Set<Running> all = ConcurrentHashMap.newKeySet();
 
     /** False while the listeners that were registered before this component are being added. */
     private volatile boolean opened;
@@ -66,10 +75,12 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         this.listeners = new ServiceTracker<>(context, FrameworkUtil.createFilter(FILTER), this);
         listeners.open();
         opened = true;
+        grid.trackListeners(() -> all.forEach(this::checkQueue));
     }
 
     @Deactivate
     void deactivate() {
+        grid.trackListeners(null);
         listeners.close();
     }
 
@@ -79,7 +90,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         if (listener == null) {
             return null; // its component failed to activate, which its bundle logs
         }
-        Running running = new Running(listener);
+        Running running = new Running(listener, grid);
+        all.add(running);
         start(reference, running, !opened);
         return running;
     }
@@ -91,6 +103,9 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
 
     @Override
     public void removedService(ServiceReference<QueueListener<Object>> reference, Running running) {
+        all.remove(running);
+        running.properties.close();
+        running.queue.close();
         stop(running);
         context.ungetService(reference);
     }
@@ -105,6 +120,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             ClientBundle client = ClientBundle.of(bundle);
             String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
             ListenerSettings settings = ListenerSettings.of(FrameworkUtil.asMap(reference.getProperties()), source);
+            running.source = source;
+            running.properties.set(null);
             if (settings.equals(running.settings) || changeConsumer(running, settings)) {
                 return;
             }
@@ -119,12 +136,29 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                 consumer.awaitSubscription();
             }
         } catch (ConfigurationException e) {
-            LOG.error(
-                    "{}; {}",
-                    e.getMessage(),
-                    running.consumer == null
-                            ? "the listener gets no elements"
-                            : "its previous settings remain in effect");
+            String problem = e.getMessage()
+                    + (running.consumer == null
+                            ? "; the listener gets no elements"
+                            : "; its previous settings remain in effect");
+            LOG.error(problem);
+            running.properties.set(problem);
+        } finally {
+            checkQueue(running);
+        }
+    }
+
+    /** A listener may wait for a queue that is created later, so only one that is mistaken for a topic is reported. */
+    private void checkQueue(Running running) {
+        synchronized (running.queue) {
+            ListenerSettings settings = running.settings;
+            String name = settings == null ? null : settings.queue();
+            boolean isTopic =
+                    name != null && !grid.queues().exists(name) && grid.topics().exists(name);
+            running.queue.set(
+                    isTopic
+                            ? running.source + ": " + name + " is a topic, and there is no queue of that name; replace "
+                                    + ListenerSettings.QUEUE + " with " + ListenerSettings.TOPIC
+                            : null);
         }
     }
 

@@ -296,7 +296,9 @@ final class RetryingInvocationHandler implements InvocationHandler {
             if (e.getCause() instanceof ConfigurationException && target.refreshFrom(node)) {
                 return invokeOn(node, method, args);
             }
-            throw Objects.requireNonNull(e.getCause());
+            throw e.getCause() instanceof ConfigurationException rejection
+                    ? target.explain(rejection)
+                    : Objects.requireNonNull(e.getCause());
         }
     }
 

@@ -32,10 +32,12 @@ final class TopicConsumer implements QueueConsumer {
     private final ListenerSubscription subscription;
     private final QueueListener<Object> listener;
     private final String source;
+    private final ListenerReport report;
     private final Thread thread;
     private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile ConsumerSettings settings;
+    private volatile boolean attempted;
     private volatile @Nullable DistributedQueue<Object> consumed;
 
     // Guarded by this.
@@ -68,6 +70,7 @@ final class TopicConsumer implements QueueConsumer {
         this.settings = settings;
         this.listener = listener;
         this.source = source;
+        this.report = grid.newReport();
         this.late = late;
         this.thread = new Thread(this::run, "ngrid-services-subscription-" + topic.name());
         thread.setDaemon(true);
@@ -104,9 +107,9 @@ final class TopicConsumer implements QueueConsumer {
         wakeUp();
     }
 
-    /** Whether publications of a known topic would not reach the listener yet. */
+    /** Whether publications would not reach the listener yet, unless its topic has turned out to be unknown. */
     boolean isPending() {
-        return consumed == null && subscription.isTopicKnown();
+        return consumed == null && (!attempted || subscription.isTopicKnown());
     }
 
     void wakeUp() {
@@ -145,7 +148,11 @@ final class TopicConsumer implements QueueConsumer {
             return false;
         }
         try {
+            if (consumed == null) {
+                CurrentNode.catchUp(node);
+            }
             DistributedQueue<Object> queue = subscription.ensure(node);
+            report.set(null);
             ConsumerSettings wanted = settings;
             if (queue != consumed || !wanted.equals(startedWith)) {
                 restart(queue, wanted);
@@ -167,6 +174,18 @@ final class TopicConsumer implements QueueConsumer {
             // These usually last until a topic, queue or file changes, which ends the wait.
             boolean lasting = e instanceof ConfigurationException || e instanceof StorageFullException;
             retrySeconds = lasting ? Math.min(2 * retrySeconds + 1, MAX_RETRY_SECONDS) : 1;
+            report.set(
+                    lasting
+                            ? source + ": cannot subscribe to topic " + subscription.topic() + ": " + e.getMessage()
+                            : null);
+            if (e instanceof ConfigurationException) { // the queue is gone, or its elements are not publications
+                consumed = null;
+                closeConsumer();
+            }
+            if (!attempted) {
+                attempted = true;
+                grid.refresh(); // ClusterReady may be waiting
+            }
             return false;
         }
     }
@@ -223,6 +242,15 @@ final class TopicConsumer implements QueueConsumer {
         }
     }
 
+    /** Deletes a temporary subscription, and does not create another. The consumer must have been closed. */
+    void unsubscribe() {
+        synchronized (this) {
+            closed = true;
+        }
+        wakeUp();
+        subscription.close();
+    }
+
     @Override
     public void close() {
         long graceEnd = System.nanoTime() + settings.shutdownGrace().toNanos();
@@ -232,6 +260,7 @@ final class TopicConsumer implements QueueConsumer {
             waits = notifying && Thread.currentThread() != thread;
         }
         grid.subscribers().remove(this);
+        report.close();
         wakeUp();
         closeConsumer();
         subscription.close();

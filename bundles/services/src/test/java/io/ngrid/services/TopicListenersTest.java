@@ -15,8 +15,15 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
@@ -25,13 +32,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.hooks.bundle.EventHook;
 
 /** Topic files, and listener services that name a topic, against a real node. */
 class TopicListenersTest {
@@ -45,7 +56,11 @@ class TopicListenersTest {
 
     private final List<Probe> probes = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<QueueSettings>> queuesWhenReady = new CompletableFuture<>();
+    private final PrintStream originalErr = System.err;
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private volatile NGridNode node;
+    private BundleContext context;
+    private EventHook stopHook;
     private GridServices grid;
     private QueueListeners listeners;
 
@@ -59,6 +74,9 @@ class TopicListenersTest {
 
         Probe(Map<String, String> more) {
             properties.putAll(more);
+            if (more.containsKey("ngrid.queue")) {
+                properties.remove("ngrid.topic");
+            }
             probes.add(this);
             running = listeners.addingService(reference);
         }
@@ -89,9 +107,10 @@ class TopicListenersTest {
 
     @BeforeEach
     void start() throws Exception {
-        BundleContext context = fake(BundleContext.class, (method, args) -> switch (method) {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        context = fake(BundleContext.class, (method, args) -> switch (method) {
             case "getService" -> probes.get(probes.size() - 1);
-            case "registerService" -> register(args[0], String.valueOf(args[2]));
+            case "registerService" -> register(args[0], args[1], args[2]);
             case "ungetService" -> true;
             default -> null;
         });
@@ -99,24 +118,65 @@ class TopicListenersTest {
         listeners = new QueueListeners(context, grid);
     }
 
-    private Object register(Object type, String properties) {
+    private Object register(Object type, Object service, Object properties) {
         if (type == ClusterReady.class) {
             queuesWhenReady.complete(node.queues());
+        } else if (service instanceof EventHook hook) {
+            stopHook = hook;
         }
-        services.add(properties);
-        return fake(
-                ServiceRegistration.class,
-                (method, args) -> method.equals("unregister") && services.remove(properties));
+        String[] current = {String.valueOf(properties)};
+        services.add(current[0]);
+        return fake(ServiceRegistration.class, (method, args) -> {
+            String previous = current[0];
+            if (method.equals("setProperties")) {
+                current[0] = String.valueOf(args[0]);
+                services.add(current[0]);
+            }
+            return services.remove(previous);
+        });
     }
 
-    private void startNode() {
+    private void openNode() {
         node = NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(0)
                 .dataDirectory(directory)
                 .durability(Durability.OS)
                 .build());
+    }
+
+    private void startNode() {
+        openNode();
         grid.bindNode(node, Map.of(GridServices.OPERATION_TIMEOUT, Timeouts.HANG.toMillis()));
+    }
+
+    private String log() {
+        return log.toString(StandardCharsets.UTF_8);
+    }
+
+    private List<String> refusals() {
+        return services.stream()
+                .map(String::valueOf)
+                .filter(properties -> properties.contains("ngrid.refused"))
+                .toList();
+    }
+
+    private void awaitRefusal(String... parts) {
+        await().atMost(Timeouts.HANG)
+                .untilAsserted(
+                        () -> assertThat(refusals()).singleElement().asString().contains(parts));
+    }
+
+    private void awaitNoRefusal() {
+        await().atMost(Timeouts.HANG).untilAsserted(() -> assertThat(refusals()).isEmpty());
+    }
+
+    /** Returns when a refresh that started after this call has ended. */
+    private void awaitRefresh() {
+        for (String name : List.of("first", "second")) {
+            grid.queues().declare(QueueSettings.of(name, "string"), name + ".cfg");
+            await().atMost(Timeouts.HANG).until(() -> services.toString().contains("ngrid.queue=" + name));
+        }
     }
 
     private void startWithTopic() {
@@ -136,6 +196,8 @@ class TopicListenersTest {
         listeners.deactivate();
         grid.deactivate();
         node.close();
+        System.setErr(originalErr);
+        originalErr.print(log());
     }
 
     private DistributedTopic<String> topic() {
@@ -300,5 +362,198 @@ class TopicListenersTest {
         await().atMost(Timeouts.HANG)
                 .until(() -> topic().subscriptions().size() == 1
                         && !services.toString().contains("audit.cfg"));
+    }
+
+    @Test
+    void invalidListenerIsReportedUntilItIsCorrectedOrUnregistered() {
+        startWithTopic();
+        Probe probe = new Probe(Map.of("ngrid.filter", "region"));
+        awaitRefusal("listener ", "ngrid.filter = region is not allowed", "gets no elements");
+        probe.set("ngrid.filter", "region=eu");
+        assertThat(refusals()).isEmpty();
+        probe.set("ngrid.filter", "region");
+        awaitRefusal("previous settings");
+        probe.set("ngrid.filter", "region=eu");
+        assertThat(refusals()).isEmpty();
+
+        Probe ofQueue = new Probe(Map.of("ngrid.queue", "mail", "ngrid.leas", "1s"));
+        awaitRefusal("ngrid.leas");
+        ofQueue.unregister();
+        assertThat(refusals()).isEmpty();
+    }
+
+    @Test
+    void unknownTopicIsReportedOnlyOnceTheClusterIsAvailable() {
+        Probe probe = new Probe(Map.of());
+        awaitRefresh();
+        assertThat(refusals()).isEmpty();
+
+        startNode();
+        awaitRefusal("cannot subscribe to topic orders");
+        node.createTopic(TopicSettings.of("orders", "string"));
+        awaitNoRefusal();
+
+        probe.set("ngrid.topic", "first");
+        awaitRefusal("first is a queue");
+        probe.unregister();
+        assertThat(refusals()).isEmpty();
+    }
+
+    @Test
+    void topicInPlaceOfAQueueIsReported() {
+        startWithTopic();
+        new Probe(Map.of("ngrid.queue", "orders"));
+        awaitRefusal("orders is a topic", "ngrid.topic");
+
+        node.createQueue(QueueSettings.of("orders", "string"));
+        awaitNoRefusal();
+    }
+
+    @Test
+    void deadLetterQueueIsNoSubscription() {
+        startWithTopic();
+        topic().subscribe("z", HeaderFilter.ALL);
+        node.createQueue(QueueSettings.of("mail", "string").with(DeliverySettings.UNSET.withDeadLetters("orders.bad")));
+
+        for (String name : List.of("z.dlq", "bad")) {
+            Probe probe = new Probe(Map.of("ngrid.subscription", name));
+            awaitRefusal("dead-letter queue");
+            probe.unregister();
+        }
+        assertThat(((NodeView) node).events()).noneMatch(event -> event.target().matches("orders.(bad|z.dlq)"));
+    }
+
+    @Test
+    void listenerSaysHowToRestoreItsDeletedSubscription() throws Exception {
+        startWithTopic();
+        Probe probe = new Probe(Map.of("ngrid.subscription", "billing"));
+
+        node.deleteQueue("orders.billing", true);
+        awaitRefusal("ngrid:topic-subscribe orders billing");
+        node.createQueue(QueueSettings.of("orders.billing", "bytes"));
+        awaitRefusal("queue orders.billing has the codec bytes", "ngrid:queue-set --codec string");
+        node.changeQueue(QueueSettings.of("orders.billing", "string"));
+        awaitNoRefusal();
+
+        topic().publish("again");
+        assertThat(probe.events.take()).isEqualTo("again");
+        assertThat(log()).doesNotContain("ngrid:queue-create");
+    }
+
+    @Test
+    void listenerWarnsWhenItSubscribesItsQueueAgain() {
+        startWithTopic();
+        new Probe(Map.of("ngrid.subscription", "billing"));
+        assertThat(log()).doesNotContain("again");
+
+        node.changeQueue(QueueSettings.of("orders.billing", "string"));
+
+        await().atMost(Timeouts.HANG)
+                .untilAsserted(() -> assertThat(log())
+                        .containsPattern("WARN.*Probe of bundle.*has subscribed queue orders.billing .* again"));
+        assertThat(topic().subscriptions()).hasSize(1);
+    }
+
+    @Test
+    void warnsOfARepeatedTopicNameButNotOfAFirstFilter() {
+        startWithTopic();
+        node.createQueue(subscription("orders.orders.billing", "string"));
+
+        new Probe(Map.of("ngrid.subscription", "orders.billing", "ngrid.filter", "region=eu"));
+
+        assertThat(log()).contains("ngrid.subscription = billing").doesNotContain("has replaced it");
+    }
+
+    @Test
+    void temporarySubscriptionIsDeletedWhenTheFrameworkBeginsToStop() {
+        startWithTopic();
+        new Probe(Map.of());
+        new Probe(Map.of("ngrid.subscription", "billing"));
+
+        Bundle system = fake(Bundle.class, (method, args) -> 0L);
+        stopHook.event(new BundleEvent(BundleEvent.STOPPING, system), List.of());
+
+        await().atMost(Timeouts.HANG)
+                .untilAsserted(() -> assertThat(topic().subscriptions())
+                        .extracting(QueueSettings::name)
+                        .containsExactly("orders.billing"));
+    }
+
+    @Test
+    void restartedNodeCatchesUpBeforeASubscriptionIsProposed() throws Exception {
+        openNode();
+        node.createTopic(TopicSettings.of("orders", "string"));
+        node.createQueue(subscription("orders.late", "string"));
+        AtomicBoolean current = new AtomicBoolean();
+        Class<?>[] types = {NGridNode.class, BundleAware.class};
+        Object behind = Proxy.newProxyInstance(getClass().getClassLoader(), types, (self, method, args) -> {
+            if (method.getName().equals("catchUp")) {
+                current.set(true);
+            } else if (method.getName().equals("queues") && !current.get()) {
+                return List.of();
+            }
+            try {
+                return method.invoke(node, args);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+        grid.queues().declare(subscription("orders.late", "string").withCapacity(50), "late.cfg");
+        Probe probe = new Probe(Map.of("ngrid.subscription", "late"));
+        topic().publish("first");
+
+        grid.bindNode((NGridNode) behind, Map.of());
+
+        assertThat(probe.events.take()).isEqualTo("first");
+        assertThat(log().lines().filter(line -> line.contains("orders.late") && line.contains("WARN")))
+                .singleElement()
+                .asString()
+                .contains("late.cfg differs from the cluster's settings");
+        assertThat(((NodeView) node).events()).allMatch(event -> event.succeeded());
+    }
+
+    @Test
+    void queueFileWithoutACodecInheritsThatOfItsTopic() {
+        startNode();
+        Map<String, String> file = Map.of("name", "orders.audit", "topic", "orders", "capacity", "3");
+        new QueueFile(context, grid).updated("audit", new Hashtable<>(file));
+        awaitRefusal("topic orders does not exist", "codec");
+        assertThat(node.queues()).isEmpty();
+
+        List<String> classes = List.of("com.acme.Order");
+        node.createTopic(TopicSettings.of("orders", "kryo").withClasses(classes));
+
+        await().atMost(Timeouts.HANG)
+                .untilAsserted(() -> assertThat(node.queues())
+                        .contains(subscription("orders.audit", "kryo")
+                                .withClasses(classes)
+                                .withCapacity(3)));
+        awaitNoRefusal();
+    }
+
+    @Test
+    void clusterIsNotReadyBeforeTheRegisteredListenersAreKnown() throws Exception {
+        listeners.deactivate();
+        openNode();
+        node.createTopic(TopicSettings.of("orders", "string"));
+        await().atMost(Timeouts.HANG).until(node::canServe);
+        grid.bindNode(node, Map.of(GridServices.OPERATION_TIMEOUT, Timeouts.HANG.toMillis()));
+        awaitRefresh();
+        assertThat(queuesWhenReady).isNotDone();
+
+        listeners = new QueueListeners(context, grid);
+
+        assertThat(queuesWhenReady).succeedsWithin(Timeouts.HANG);
+    }
+
+    @Test
+    void fileOfADeletedSubscriptionSaysHowToRestoreIt() {
+        startWithTopic();
+        node.createQueue(subscription("audit", "string"));
+        node.deleteQueue("audit", true);
+
+        grid.queues().declare(subscription("audit", "string"), "audit.cfg");
+
+        awaitRefusal("ngrid:queue-create --topic orders --codec string audit");
     }
 }

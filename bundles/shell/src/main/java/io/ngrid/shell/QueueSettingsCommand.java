@@ -6,61 +6,22 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** A command that takes queue settings as options. */
-abstract class QueueSettingsCommand extends CodecSettingsCommand {
-    static final String FILTER_HELP =
-            "Publications that enter the subscription, as 'region=eu|us, type=order'; all for no filter";
-
-    @Option(name = "--capacity", description = "Maximum number of elements; none for no limit")
-    private @Nullable String capacity;
-
-    @Option(name = "--full-policy", description = "Behavior when the queue is full: reject or drop-oldest")
+abstract class QueueSettingsCommand extends SubscriptionSettingsCommand {
+    @Option(name = "--codec", description = "Element codec: string, bytes, json or kryo")
     @Completion(
             value = StringsCompleter.class,
-            values = {"reject", "drop-oldest"})
-    private @Nullable String fullPolicy;
+            values = {"string", "bytes", "json", "kryo"})
+    private @Nullable String codec;
 
-    @Option(
-            name = "--capacity-bytes",
-            description = "Maximum total size of the elements, such as 512MB; none for no limit")
-    private @Nullable String capacityBytes;
-
-    @Option(
-            name = "--element-ttl",
-            description = "Time after which an unconsumed element expires, such as 1h; none for no expiry")
-    private @Nullable String elementTtl;
-
-    @Option(
-            name = "--max-deliveries",
-            description = "Number of deliveries after which a released element becomes a dead letter; 0 for no limit")
-    private @Nullable String maxDeliveries;
-
-    @Option(name = "--dead-letters", description = "Name of the dead letter queue")
-    private @Nullable String deadLetters;
-
-    @Option(name = "--order", description = "Delivery order while an element is in flight: normal or strict")
-    @Completion(
-            value = StringsCompleter.class,
-            values = {"normal", "strict"})
-    private @Nullable String order;
+    @Option(name = "--classes", description = "For codec json or kryo: class names, separated by commas")
+    private @Nullable String classes;
 
     @Option(name = "--topic", description = "Topic that the queue subscribes to; empty for none")
     @Completion(TopicNameCompleter.class)
     private @Nullable String topic;
 
-    @Option(name = "--filter", description = FILTER_HELP)
-    private @Nullable String filter;
-
     @Override
     final SettingsOptions options() {
-        return super.options()
-                .with("capacity", capacity)
-                .with("capacity.bytes", capacityBytes)
-                .with("full.policy", fullPolicy)
-                .with("element.ttl", elementTtl)
-                .with("max.deliveries", maxDeliveries)
-                .with("dead.letters", deadLetters)
-                .with("order", order)
-                .with("topic", topic)
-                .with("filter", filter);
+        return super.options().with("codec", codec).with("classes", classes).with("topic", topic);
     }
 }

@@ -10,7 +10,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "ngrid",
         name = "topic-set",
         description = "Changes the settings of a topic on all nodes: its codec only while it has no subscriptions")
-public final class TopicSetCommand extends CodecSettingsCommand {
+public final class TopicSetCommand extends TopicSettingsCommand {
     @Argument(index = 0, name = "topic", required = true, description = "Name of the topic")
     @Completion(TopicNameCompleter.class)
     private String topic;

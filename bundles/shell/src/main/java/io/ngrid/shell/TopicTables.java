@@ -64,7 +64,7 @@ final class TopicTables {
                     queue.dead(),
                     queue.dropped(),
                     duration(queue.oldestMillis()),
-                    queue.temporary() ? Formats.DASH : queue.consumers());
+                    queue.consumers());
         }
         return table.whenEmpty("no subscriptions");
     }

@@ -420,4 +420,11 @@ class CommandsTest {
         results.put("redrive", 5L);
         assertThat(run(redrive, "max", 5L)).isEqualTo("put back 5 of 1771");
     }
+
+    @Test
+    void topicSubscribeTakesTheLimitsOfAQueue() {
+        results.put("subscribe", "created");
+        run(new TopicSubscribeCommand(), "topic", ORDERS, "name", "audit", "capacity", "3", "dedupWindow", "1h");
+        assertThat(calls.toString()).contains("capacity=3", "dedup.window=1h");
+    }
 }

@@ -77,6 +77,12 @@ class TopicsIT {
             awaitJournal(temporary, "first", "after node", "missed", "after services", "last");
             awaitJournal(durable, "first", "after node", "after services", "while stopped", "last");
             assertThat((Collection<?>) container.service("(ngrid.queue=audit)")).hasSize(5);
+
+            container.restart(container.bundle("io.ngrid.node"));
+            container.reference(READY);
+            assertThat(subscriptions(container.service(TOPIC)))
+                    .as("the temporary subscription was replaced")
+                    .isEqualTo(3);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Looks up queues, topics and maps by name, including those just created or changed on another node. */
@@ -22,7 +23,9 @@ record Catalog(NodeView view) {
     private static final int MAX_NAMES_IN_ERROR = 20;
 
     QueueSettings queue(String name) {
-        return Names.isTemporary(name) ? temporary(name) : find("queue", name, queues(), QueueSettings::name);
+        return Names.isTemporary(name)
+                ? temporary(name)
+                : find("queue", name, queues(), QueueSettings::name, () -> namesakeTopic(name));
     }
 
     private QueueSettings temporary(String name) {
@@ -35,7 +38,21 @@ record Catalog(NodeView view) {
     }
 
     TopicSettings topic(String name) {
-        return find("topic", name, topics(), TopicSettings::name);
+        return find("topic", name, topics(), TopicSettings::name, () -> namesakeQueue(name));
+    }
+
+    private String namesakeTopic(String name) {
+        return view.managedNode().topics().stream()
+                        .anyMatch(topic -> topic.name().equals(name))
+                ? ", but a topic of that name"
+                : "";
+    }
+
+    String namesakeQueue(String name) {
+        return view.managedNode().queues().stream()
+                        .anyMatch(queue -> queue.name().equals(name))
+                ? ", but a queue of that name"
+                : "";
     }
 
     List<TopicSettings> topics() {
@@ -44,7 +61,7 @@ record Catalog(NodeView view) {
     }
 
     MapSettings map(String name) {
-        return find("map", name, maps(), MapSettings::name);
+        return find("map", name, maps(), MapSettings::name, () -> "");
     }
 
     List<QueueSettings> queues() {
@@ -71,15 +88,17 @@ record Catalog(NodeView view) {
         return view.managedNode().map(codecs, Codecs.bytes(), Codecs.bytes());
     }
 
-    static <S> S find(String kind, String name, List<S> all, Function<S, String> nameOf) {
+    static <S> S find(String kind, String name, List<S> all, Function<S, String> nameOf, Supplier<String> namesake) {
         for (S settings : all) {
             if (nameOf.apply(settings).equals(name)) {
                 return settings;
             }
         }
         String names = all.stream().limit(MAX_NAMES_IN_ERROR).map(nameOf).collect(Collectors.joining(", "));
+        String other = namesake.get();
         int omitted = all.size() - MAX_NAMES_IN_ERROR;
-        throw new NotFoundException("there is no " + kind + " " + Printable.value(name)
-                + (all.isEmpty() ? "" : "; there are: " + names) + (omitted > 0 ? " and " + omitted + " more" : ""));
+        throw new NotFoundException("there is no " + kind + " " + Printable.value(name) + other
+                + (all.isEmpty() ? "" : (other.isEmpty() ? "; there are: " : "; the " + kind + "s are: ") + names)
+                + (omitted > 0 ? " and " + omitted + " more" : ""));
     }
 }

@@ -5,6 +5,7 @@ import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -38,13 +39,16 @@ final class Findings {
             report.overdueSingletons().forEach(singleton -> found.add(overdue(report.node(), singleton)));
         }
         for (String reason : refusedFiles) {
+            boolean listener = reason.startsWith(RefusedFiles.LISTENER);
             found.add(new Finding(
                     Severity.WARNING,
-                    "file-refused",
+                    listener ? "listener-refused" : "file-refused",
                     Subject.NODE,
                     status.node().value(),
                     reason,
-                    "Correct the file before the node restarts."));
+                    listener
+                            ? "Correct its service properties, or its topic or queue. Publishers do not notice that it is missing."
+                            : "Correct the file before the node restarts."));
         }
         found.addAll(ResourceFindings.of(status.node().value(), status.applied().queueResources(), queues));
         Set<String> full = subscriptions(status, queues, found);

@@ -121,7 +121,8 @@ final class NodeMonitoring implements Monitoring {
 
     @Override
     public List<QueueSummary> temporaryQueues() {
-        return Summaries.temporaryQueues(status());
+        NodeStatus status = status();
+        return Summaries.temporaryQueues(status, Summaries.consumers(status, view.reports()));
     }
 
     @Override

@@ -216,9 +216,15 @@ final class Summaries {
                 .toList();
     }
 
-    static List<QueueSummary> temporaryQueues(NodeStatus status) {
+    static List<QueueSummary> temporaryQueues(NodeStatus status, List<ConsumerReport> consumers) {
+        Map<String, List<ConsumerReport>> byQueue =
+                consumers.stream().collect(Collectors.groupingBy(ConsumerReport::queue));
         return status.temporaryQueues().stream()
-                .map(temporary -> queue(temporary.queue(), "", List.of(), temporary.remainingMillis()))
+                .map(temporary -> queue(
+                        temporary.queue(),
+                        "",
+                        byQueue.getOrDefault(temporary.queue().name(), List.of()),
+                        temporary.remainingMillis()))
                 .sorted(Comparator.comparing(QueueSummary::name))
                 .toList();
     }
@@ -228,7 +234,7 @@ final class Summaries {
             return List.of();
         }
         Map<String, List<QueueSummary>> byTopic = Stream.concat(
-                        queues(status, consumers).stream(), temporaryQueues(status).stream())
+                        queues(status, consumers).stream(), temporaryQueues(status, consumers).stream())
                 .collect(Collectors.groupingBy(QueueSummary::topic));
         return status.topics().stream()
                 .map(topic -> new TopicSummary(

@@ -63,7 +63,7 @@ class TopicBeansTest {
             QueueMXBean queue = proxy("Queue", "orders.eu", QueueMXBean.class);
             cluster.createTopic("orders", "");
             refresh.run();
-            topic.subscribe("eu", "filter=<html>=eu; capacity=1");
+            topic.subscribe("eu", "filter=\\<html\\>=eu; capacity=1");
             TemporaryQueue<String> temporary =
                     node.topic("orders", Codecs.string()).subscribeTemporarily(HeaderFilter.ALL, 1_000);
             String name = temporary.queue().name();
@@ -83,7 +83,7 @@ class TopicBeansTest {
                     .asString()
                     .startsWith("orders: FULL: orders.eu; 1 published");
             assertThat(queue.getTopic()).isEqualTo("orders");
-            assertThat(queue.getFilter()).isEqualTo(" <html>=eu");
+            assertThat(queue.getFilter()).isEqualTo("\\<html\\>=eu");
             assertThat(queue.readElement(1).priority()).isEqualTo(7);
             assertThat(queue.showElement(1)).contains("priority: 7", "time to live: 3 h");
             assertThat(queue.offerTextWith("second", "priority=1")).isEqualTo("FULL");

@@ -271,4 +271,43 @@ class TopicManagementTest {
         assertThatThrownBy(() -> queues.offer("work", "a", Map.of("prio", "1")))
                 .hasMessageStartingWith("there is no option prio");
     }
+
+    @Test
+    void saysWhenANameBelongsToTheOtherKind() {
+        queues.create("mail", Map.of());
+        assertThatThrownBy(() -> queues.offer("orders", "a"))
+                .hasMessageStartingWith("there is no queue orders, but a topic of that name");
+        assertThatThrownBy(() -> topics.publish("mail", "a", Map.of()))
+                .hasMessageStartingWith("there is no topic mail, but a queue of that name");
+        assertThatThrownBy(() -> topics.summary("mail")).hasMessageContaining("but a queue of that name");
+    }
+
+    @Test
+    void aRefusedListenerHasItsOwnFindingAndLeavesTheNodeReady() {
+        service.close();
+        service = new ManagementService((NodeView) node, () -> List.of("listener com.acme.Billing: no such topic"));
+        monitoring = service.monitoring();
+
+        assertThat(findings("listener-refused")).hasSize(1);
+        assertThat(findings("file-refused")).isEmpty();
+        assertThat(monitoring.checks().toString()).contains("FAIL files listener com.acme.Billing");
+        assertThat(monitoring.readiness()).allMatch(check -> check.ok());
+    }
+
+    @Test
+    void theConsumerOfATemporaryQueueIsListedUntilTheQueueIsGone() {
+        try (TemporaryQueue<String> temporary =
+                node.topic("orders", Codecs.string()).subscribeTemporarily(HeaderFilter.ALL, 1_000)) {
+            assertThat(temporary.queue().poll()).isNull();
+            await().atMost(Timeouts.HANG).until(() -> !monitoring.consumers().isEmpty());
+            assertThat(monitoring.consumers().get(0).queue())
+                    .isEqualTo(temporary.queue().name());
+            assertThat(topics.summary("orders").subscriptions().get(0).consumers())
+                    .isEqualTo(1);
+            assertThat(monitoring.temporaryQueues().get(0).consumers()).isEqualTo(1);
+        }
+        // Another consumer would be listed for a minute after its last call.
+        await().atMost(Duration.ofSeconds(50))
+                .until(() -> monitoring.consumers().isEmpty());
+    }
 }

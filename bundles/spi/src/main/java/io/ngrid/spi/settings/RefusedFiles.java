@@ -17,6 +17,9 @@ import org.osgi.framework.ServiceRegistration;
  * properties, so that bundles with separate copies of this class can interoperate.
  */
 public final class RefusedFiles {
+    /** The start of a reason that concerns a listener service instead of a file. */
+    public static final String LISTENER = "listener ";
+
     private static final String PID = "ngrid.refused.pid";
     private static final String REASON = "ngrid.refused.reason";
 

@@ -134,9 +134,9 @@ abstract class ConsolePageCases {
         page.click("Create");
         page.click("Subscribe");
         page.type("Name", "eu");
-        page.type("Filter", "region=<img src\\=x class\\=injected>");
+        page.type("Filter", "region=\\<img src\\=x class\\=injected\\>");
         page.click("Subscribe");
-        page.shows("table[aria-label=Subscriptions]", "page-news.eu", "region=<img src\\=x class\\=injected>");
+        page.shows("table[aria-label=Subscriptions]", "page-news.eu", "region=\\<img src\\=x class\\=injected\\>");
 
         page.click("Publish");
         page.type("Content", "hello");

@@ -7,6 +7,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
@@ -165,6 +166,8 @@ public final class ManagementAgent implements AutoCloseable {
         NodeMeters meters = engine.meters();
         long now = System.nanoTime();
         String self = status.node().value();
+        GridState state = engine.state();
+        consumers.forgetTemporary(name -> state != null && state.queue(name) != null);
         NodeReport report = new NodeReport(
                 self,
                 0,

@@ -1,0 +1,23 @@
+package io.ngrid.shell;
+
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.support.completers.StringsCompleter;
+import org.jspecify.annotations.Nullable;
+
+/** A command that takes topic settings as options. */
+abstract class TopicSettingsCommand extends SettingsCommand {
+    @Option(name = "--codec", description = "Element codec: string, bytes, json or kryo")
+    @Completion(
+            value = StringsCompleter.class,
+            values = {"string", "bytes", "json", "kryo"})
+    private @Nullable String codec;
+
+    @Option(name = "--classes", description = "For codec json or kryo: class names, separated by commas")
+    private @Nullable String classes;
+
+    @Override
+    final SettingsOptions options() {
+        return super.options().with("codec", codec).with("classes", classes);
+    }
+}
