@@ -64,7 +64,9 @@ final class QueueExecution implements QueueAction.Handler {
 
     @Override
     public Result execute(QueueAction.Poll action) {
-        QueueState queue = execution.deliveries().withoutExpired(action.queue());
+        QueueState queue = action.max() < 1 // a rejected action has no effect
+                ? execution.queue(action.queue())
+                : execution.deliveries().withoutExpired(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : poll(queue, action.max());
     }
 

@@ -31,9 +31,9 @@ final class Receives {
     }
 
     Result execute(DeliveryAction.Receive action) {
-        QueueState queue = deliveries.withoutExpired(action.queue());
-        if (queue == null || !isValid(action, action.max())) {
-            return rejection(queue, action, action.max());
+        QueueState queue = source(action, action.max());
+        if (queue == null) {
+            return rejection(action, action.max());
         }
         if (queue.available() == 0) {
             return Result.Received.NOTHING;
@@ -48,10 +48,10 @@ final class Receives {
     }
 
     Result execute(DeliveryAction.ReceiveChosen action) {
-        QueueState queue = deliveries.withoutExpired(action.queue());
         int max = action.sequences().size();
-        if (queue == null || !isValid(action, max)) {
-            return rejection(queue, action, max);
+        QueueState queue = source(action, max);
+        if (queue == null) {
+            return rejection(action, max);
         }
         QueueState after = queue;
         for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.unexpired(action.sequences(), now)) {
@@ -63,9 +63,9 @@ final class Receives {
     }
 
     Result execute(DeliveryAction.ReceiveFollowing action) {
-        QueueState queue = deliveries.withoutExpired(action.queue());
-        if (queue == null || !isValid(action, action.max())) {
-            return rejection(queue, action, action.max());
+        QueueState queue = source(action, action.max());
+        if (queue == null) {
+            return rejection(action, action.max());
         }
         if (queue.isBlocked() || queue.origin() != null) {
             return Result.Received.NOTHING;
@@ -93,12 +93,14 @@ final class Receives {
         }
     }
 
-    private static boolean isValid(DeliveryAction.Leasing action, int max) {
-        return max > 0 && action.leaseNanos() > 0 && action.leaseNanos() <= DeliveryAction.MAX_LEASE_NANOS;
+    /** The queue to receive from; null, with no effect, if there is none or the action is invalid. */
+    private @Nullable QueueState source(DeliveryAction.Leasing action, int max) {
+        boolean valid = max > 0 && action.leaseNanos() > 0 && action.leaseNanos() <= DeliveryAction.MAX_LEASE_NANOS;
+        return valid ? deliveries.withoutExpired(action.queue()) : null;
     }
 
-    private static Result rejection(@Nullable QueueState queue, DeliveryAction.Leasing action, int max) {
-        return queue == null
+    private Result rejection(DeliveryAction.Leasing action, int max) {
+        return execution.queue(action.queue()) == null
                 ? Execution.unknownQueue(action.queue())
                 : Execution.invalid("a receive of " + max + " elements for " + action.leaseNanos() + " ns");
     }
