@@ -241,7 +241,7 @@ final class BatchFlusher {
     /**
      * Seals the log on close. Without the seal the log is still consistent, as it is after a crash.
      *
-     * @throws StorageException if an fsync fails, in which case the node must not reopen the log [D1]
+     * @throws StorageException if an fsync fails, or a write for another reason than a shortage, in which case the node must not reopen the log [D1]
      */
     void sealEnd() {
         try {
@@ -251,6 +251,9 @@ final class BatchFlusher {
             }
             writer.allocateRest(); // a short file would be reported as torn
         } catch (IOException e) {
+            if (!(e instanceof NoSpaceException) && Shortage.of(e) == null) {
+                throw new StorageException("cannot seal the log in " + root + ": " + e.getMessage(), e);
+            }
             LOG.warn("event=seal_failed directory={} reason=\"{}\"", root, Printable.message(e.getMessage()));
         }
     }

@@ -507,10 +507,11 @@ public class SegmentedLogTest {
             model.append(40, 50);
             model.flush();
             disk.failOperation(operation);
-            try {
-                model.log.close();
-            } catch (StorageException e) {
-                assertThat(e).hasMessageStartingWith("fsync failed"); // a failed write only leaves the log unsealed
+            Throwable failure = catchThrowable(model.log::close);
+            if (operation == 1 || failure != null) { // a suspended node would otherwise reopen the log [D1]
+                assertThat(failure)
+                        .isInstanceOf(StorageException.class)
+                        .hasMessageFindingMatch("^(fsync failed|cannot seal)");
             }
             disk.clearFaults();
             disk = disk.crash(Loss.NONE);
