@@ -298,6 +298,7 @@ public final class Simulation {
         if (greedy != null) {
             greedy.checkAtTheLimit(drainer());
         }
+        cluster.awaitDisks(live()); // a node that has just caught up may have seconds of writes ahead of its vote
         failOver();
     }
 
