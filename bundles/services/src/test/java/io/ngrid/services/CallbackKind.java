@@ -1,9 +1,12 @@
 package io.ngrid.services;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecFactory;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedLock;
@@ -13,9 +16,11 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.NGridListener;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.spi.view.NodeView;
@@ -39,6 +44,7 @@ import java.util.function.Supplier;
 enum CallbackKind {
     COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
     POLL_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
+    RECEIVE_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
     FAILED_CREATION_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
     UNDECODABLE_POLL_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
     ASYNC_DECODER(Codec.class, RunsOn.CALLBACK_THREAD),
@@ -53,10 +59,12 @@ enum CallbackKind {
     WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
     DELIVERY_WORKER(DeliveryListener.class, RunsOn.DEDICATED_THREAD),
     LOCK_LOSS(Runnable.class, RunsOn.DEDICATED_THREAD),
+    MISSED_ELEMENTS(Runnable.class, RunsOn.DEDICATED_THREAD),
     SINGLETON_START(ClusterSingleton.class, RunsOn.DEDICATED_THREAD),
     SINGLETON_STOP(ClusterSingleton.class, RunsOn.DEDICATED_THREAD),
     COMPUTE(BiFunction.class, RunsOn.CALLER),
     COMPUTE_IF_ABSENT(Function.class, RunsOn.CALLER),
+    OFFER_OPTIONS(Function.class, RunsOn.CALLER),
     FOR_EACH(BiConsumer.class, RunsOn.CALLER),
     REMOVE_IF(Predicate.class, RunsOn.CALLER),
     TO_ARRAY(IntFunction.class, RunsOn.CALLER),
@@ -94,7 +102,7 @@ enum CallbackKind {
     boolean existsAsService() {
         return switch (this) {
             case FAILED_CREATION_COMPLETION, UNDECODABLE_POLL_COMPLETION, NODE_LISTENER, PROGRESS -> false;
-            case LOCK_LOSS, SINGLETON_START, SINGLETON_STOP -> false;
+            case LOCK_LOSS, MISSED_ELEMENTS, SINGLETON_START, SINGLETON_STOP -> false;
             default -> type != Codec.class && type != CodecFactory.class;
         };
     }
@@ -116,6 +124,8 @@ enum CallbackKind {
         return switch (this) {
             case COMPLETION -> completion(() -> map.putAsync("key", "value"), code);
             case POLL_COMPLETION -> completion(queue::pollAsync, code);
+            case RECEIVE_COMPLETION ->
+                completion(() -> queue.receiveAsync(1, Duration.ZERO, Duration.ofSeconds(1)), code);
             case FAILED_CREATION_COMPLETION ->
                 completion(() -> grid.node().queue(name, Codecs.bytes()).offerAsync(new byte[1]), code);
             case UNDECODABLE_POLL_COMPLETION ->
@@ -178,11 +188,14 @@ enum CallbackKind {
                 new Installed(offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, (DeliveryListener<String>)
                         delivery -> code.run()));
             case LOCK_LOSS -> lockLoss((ListenerHost) grid.node(), name, code);
+            case MISSED_ELEMENTS -> missedElements(grid.node().temporaryQueue(Codecs.string()), code);
             case SINGLETON_START -> singleton(grid, name, code, () -> {});
             case SINGLETON_STOP -> singleton(grid, name, () -> {}, code);
             case COMPUTE -> new Installed(() -> map.compute("key", (key, value) -> function.apply(key)));
             case COMPUTE_IF_ABSENT ->
                 new Installed(() -> map.computeIfAbsent("key" + counter.incrementAndGet(), function));
+            case OFFER_OPTIONS ->
+                new Installed(() -> queue.offerAll(List.of("element"), function.andThen(element -> OfferOptions.NONE)));
             case FOR_EACH -> new Installed(() -> map.forEach((key, value) -> code.run()));
             case REMOVE_IF ->
                 new Installed(() ->
@@ -223,6 +236,21 @@ enum CallbackKind {
                         .join();
             }
         });
+    }
+
+    /** Each firing purges an element. The callback may close the queue at any time. */
+    private static Installed missedElements(TemporaryQueue<String> temporary, Runnable code) {
+        temporary.onMissed(code);
+        return new Installed(
+                () -> {
+                    try {
+                        temporary.queue().add("element");
+                        temporary.queue().clear();
+                    } catch (ConfigurationException deleted) {
+                        assertThat(temporary.isOpen()).isFalse();
+                    }
+                },
+                temporary);
     }
 
     /** Each firing loses a new lock, because a lost one is not released before it is closed. */

@@ -181,7 +181,7 @@ class CallbackMisbehaviourTest {
                             switch (kind.runsOn) {
                                 case CALLER -> "caller";
                                 case CALLBACK_THREAD -> "ngrid-node-1-callback";
-                                case DEDICATED_THREAD -> "ngrid-.*(listener-node|" + name + ").*";
+                                case DEDICATED_THREAD -> "ngrid-.*(listener-node|listener-temporary|" + name + ").*";
                             });
         }
 
@@ -296,6 +296,7 @@ class CallbackMisbehaviourTest {
                 "DistributedLock",
                 "DistributedMap",
                 "DistributedQueue",
+                "DistributedTopic",
                 "HeldLock",
                 "MapSubscription",
                 "NGridNode",
@@ -303,7 +304,8 @@ class CallbackMisbehaviourTest {
                 "QueueAdmin",
                 "QueueConsumer",
                 "QueueElement",
-                "SingletonRegistration");
+                "SingletonRegistration",
+                "TemporaryQueue");
         Set<String> data = Set.of("Collection", "List", "Map", "Set", "Path");
         Set<Class<?>> found = new HashSet<>();
         for (Class<?> type : apiTypes()) {

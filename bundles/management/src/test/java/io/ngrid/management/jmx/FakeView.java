@@ -225,6 +225,7 @@ final class FakeView implements NodeView {
                 maps.stream()
                         .map(map -> MapSettings.of(map.name(), map.keyCodec(), map.valueCodec()))
                         .toList();
+            case "topics" -> List.of();
             case "queue" -> proxy(DistributedQueue.class, answers);
             case "map" -> proxy(DistributedMap.class, answers);
             default -> throw new UnsupportedOperationException(method);
