@@ -54,9 +54,11 @@ class DemoIT {
         Process demo = start("--keep", "--messages", "100");
         try {
             await().atMost(Duration.ofMinutes(9))
-                    .failFast(() -> !demo.isAlive())
-                    .until(() -> output().stream().anyMatch(line -> line.contains("press Ctrl-C")));
+                    .until(() -> !demo.isAlive() || output().stream().anyMatch(line -> line.contains("press Ctrl-C")));
             String output = String.join("\n", output());
+            assertThat(demo.isAlive())
+                    .as("%s%n%s", output, Files.readString(directory.resolve("errors")))
+                    .isTrue();
             assertThat(output).containsPattern(PASS).contains("log in as karaf with the password karaf");
             List<Integer> ports = CONSOLE.matcher(output)
                     .results()
