@@ -119,17 +119,14 @@ public record Envelope(
     }
 
     /** The priority of a body. Cheaper than parsing it, and only a hint, because it does not validate the rest of the envelope. */
-    public static int priority(Slice body) {
-        if (level(body) < FeatureLevel.PRIORITIES) {
+    public static int priority(byte[] data, int from, int to) {
+        int flags = from + MAGIC.length;
+        if (to - flags < 2 || data[from] != MAGIC[0] || (data[flags] & HAS_PRIORITY) == 0) {
             return OfferOptions.DEFAULT_PRIORITY;
         }
-        int flags = body.data()[body.from() + MAGIC.length];
-        if ((flags & HAS_KEY) != 0) {
-            return of(body).priority;
-        }
-        return (flags & HAS_PRIORITY) == 0 || body.length() == MAGIC.length + 1
-                ? OfferOptions.DEFAULT_PRIORITY
-                : Math.min(body.data()[body.from() + MAGIC.length + 1] & 0xFF, OfferOptions.MAX_PRIORITY);
+        return (data[flags] & HAS_KEY) != 0
+                ? of(new Slice(data, from, to)).priority
+                : Math.min(data[flags + 1] & 0xFF, OfferOptions.MAX_PRIORITY);
     }
 
     /** Whether a body may have an ordering key. Cheaper than parsing it. */

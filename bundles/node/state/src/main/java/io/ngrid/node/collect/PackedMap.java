@@ -20,7 +20,7 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
     public static final int MAX_RECENT = 1_024;
 
     /** A page with fewer entries is unpacked, and its entries later join a neighbouring page. */
-    private static final int MIN_ROWS = 24;
+    private static final int MIN_ROWS = 16;
 
     /** An entry of {@link #recent} with its share of the branches, without its value. */
     private static final int ENTRY_BYTES = 58;

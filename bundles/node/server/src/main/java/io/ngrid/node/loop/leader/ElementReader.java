@@ -1,7 +1,6 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.command.Envelope;
-import io.ngrid.node.command.Slice;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.BodyFilter;
@@ -202,7 +201,8 @@ public final class ElementReader {
         }
 
         private int priorityAt(int position) {
-            return Envelope.priority(Slice.of(found.get(position)));
+            byte[] body = found.get(position);
+            return Envelope.priority(body, 0, body.length);
         }
 
         /** Returns false if the step failed, and the read has been deferred or ended. */

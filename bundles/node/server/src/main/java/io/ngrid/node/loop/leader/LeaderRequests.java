@@ -184,6 +184,7 @@ public final class LeaderRequests {
 
     /** A session that is already open needs no entry, so reconnecting writes nothing. */
     private void open(Member from, Request.Open open) {
+        sessions.recordUser(from, open.session());
         Rejection noQuorum = admission.checkQuorum();
         if (from.equals(state.sessionOwner(open.session()))) {
             limiter.release(open);

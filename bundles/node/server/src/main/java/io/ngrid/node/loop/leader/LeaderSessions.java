@@ -27,6 +27,10 @@ public final class LeaderSessions {
     private final long startNanos;
     private final Map<UUID, Opening> openings = new LinkedHashMap<>();
     private final Map<Member, Long> lastContactNanos = new HashMap<>();
+
+    /** Who last opened each session. After a refill [D2], a node continues its session with another storage than the owner's. */
+    private final Map<UUID, Member> users = new HashMap<>();
+
     private final Set<UUID> closing = new HashSet<>();
 
     public LeaderSessions(Member self, long timeoutNanos, long nowNanos) {
@@ -37,6 +41,10 @@ public final class LeaderSessions {
 
     void addOpening(Member from, UUID session, long appliedIndex) {
         openings.put(session, new Opening(from, appliedIndex));
+    }
+
+    void recordUser(Member from, UUID session) {
+        users.put(session, from);
     }
 
     void answerOpenings(long answerableIndex, LeaderRequests.Out out) {
@@ -65,9 +73,10 @@ public final class LeaderSessions {
             return List.of();
         }
         closing.removeIf(session -> state.sessionOwner(session) == null);
+        users.keySet().removeIf(session -> state.sessionOwner(session) == null);
         List<UUID> expired = new ArrayList<>();
         for (Map.Entry<UUID, Member> session : state.sessionOwners().entrySet()) {
-            Member owner = session.getValue();
+            Member owner = users.getOrDefault(session.getKey(), session.getValue());
             boolean silent = nowNanos - lastContactNanos.getOrDefault(owner, startNanos) >= timeoutNanos;
             if (silent && !owner.equals(self) && closing.add(session.getKey())) {
                 expired.add(session.getKey());

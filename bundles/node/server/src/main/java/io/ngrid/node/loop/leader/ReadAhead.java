@@ -1,7 +1,6 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.command.Envelope;
-import io.ngrid.node.command.Slice;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.BodyFilter;
@@ -103,7 +102,7 @@ final class ReadAhead {
 
     /** Selects the bodies of one priority. */
     static BodyFilter filter(int priority) {
-        return (data, from, to) -> Envelope.priority(new Slice(data, from, to)) == priority;
+        return (data, from, to) -> Envelope.priority(data, from, to) == priority;
     }
 
     /** Returns a cached body, or null. */
