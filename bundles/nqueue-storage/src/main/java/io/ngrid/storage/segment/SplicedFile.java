@@ -19,6 +19,12 @@ public final class SplicedFile implements DiskFile {
     /** Bodies that are at most this far apart in the log are fetched with one read. */
     private static final int MAX_GAP_BYTES = 4 << 10;
 
+    /** A search fetches this many splices with one read, which is cheaper than a read for each of its last steps. */
+    private static final int SEARCH_BLOCK = 1_024;
+
+    /** Bodies are fetched in pieces of about this size, so that they are still in the processor's cache when they are copied. */
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final String path;
     private final SplicedLayout layout;
     private final DiskFile file;
@@ -82,17 +88,16 @@ public final class SplicedFile implements DiskFile {
                 .filter(part -> part.length() > 0)
                 .toList();
         long at = position;
+        ByteBuffer bodies = ByteBuffer.allocate(0);
         for (int first = 0; first < parts.size(); ) {
             int last = lastAdjacent(parts, first);
             int source = parts.get(first).source();
-            ByteBuffer bodies = load(
-                    log,
-                    SplicedLayout.linkPath(path),
-                    source,
-                    parts.get(last).source() + parts.get(last).length() - source);
+            int length = parts.get(last).source() + parts.get(last).length() - source;
+            bodies = length > bodies.capacity() ? ByteBuffer.allocate(length) : bodies.clear().limit(length);
+            fill(bodies, log, SplicedLayout.linkPath(path), source);
             for (Splice part : parts.subList(first, last + 1)) {
                 copyKept(kept, target, at, part.start());
-                target.put(bodies.slice(part.source() - source, part.length()));
+                target.put(bodies.array(), part.source() - source, part.length());
                 at = part.end();
             }
             first = last + 1;
@@ -132,9 +137,18 @@ public final class SplicedFile implements DiskFile {
     private long floor(long offset, long lowest) throws IOException {
         long low = lowest;
         long high = layout.splices() - 1;
+        ByteBuffer block = null;
+        long blockStart = 0;
         while (low < high) {
+            if (block == null && high - low < SEARCH_BLOCK) {
+                blockStart = low;
+                block = load(file, path, layout.offsetOf(low), (int) (high - low + 1) * Splice.BYTES);
+            }
             long middle = (low + high + 1) >>> 1;
-            if (load(file, path, layout.offsetOf(middle), Integer.BYTES).getInt() <= offset) {
+            int start = block == null
+                    ? load(file, path, layout.offsetOf(middle), Integer.BYTES).getInt()
+                    : block.getInt((int) (middle - blockStart) * Splice.BYTES);
+            if (start <= offset) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -164,7 +178,9 @@ public final class SplicedFile implements DiskFile {
             long gap = (long) parts.get(last + 1).source()
                     - parts.get(last).source()
                     - parts.get(last).length();
-            if (gap < 0 || gap > MAX_GAP_BYTES) {
+            if (gap < 0
+                    || gap > MAX_GAP_BYTES
+                    || parts.get(last + 1).source() - parts.get(first).source() > PIECE_BYTES) {
                 break;
             }
             last++;
@@ -182,7 +198,11 @@ public final class SplicedFile implements DiskFile {
     }
 
     private static ByteBuffer load(DiskFile from, String name, long offset, int length) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(length);
+        return fill(ByteBuffer.allocate(length), from, name, offset);
+    }
+
+    private static ByteBuffer fill(ByteBuffer bytes, DiskFile from, String name, long offset) throws IOException {
+        int length = bytes.remaining();
         if (from.read(bytes, offset) < length) {
             throw new CorruptionException(name, offset, "the file ends within the next " + length + " bytes");
         }
