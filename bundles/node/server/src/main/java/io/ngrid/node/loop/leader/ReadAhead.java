@@ -176,9 +176,11 @@ final class ReadAhead {
                 List.copyOf(other.pages.values()).forEach(this::remove);
             }
         }
+        // The pages of a queue that has been drained remain until they are evicted, but do not compete for room.
+        long active = Math.max(1, Math.min(passes, loads - pass.loadedAt));
         pass.loadedAt = loads++;
         // Each pass needs room for three pages, which take up to twice their size on the heap.
-        long share = maxBytes / (6L * passes);
+        long share = maxBytes / (6 * active);
         long bytes = Math.max(MIN_PAGE_BYTES, Math.min(wantedBytes, Math.min(share, MAX_PAGE_BYTES)));
         pass.requestedBytes = bytes;
         reader.execute(() -> {
