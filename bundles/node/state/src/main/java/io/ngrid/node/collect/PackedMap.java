@@ -19,7 +19,10 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
     /** The maximum number of entries that are not packed. */
     public static final int MAX_RECENT = 1_024;
 
-    /** A page with fewer entries is unpacked, and its entries later join a neighbouring page. */
+    /**
+     * A page with fewer entries is unpacked, and its entries later join a neighbouring page. The first page is exempt, because it is usually
+     * being drained.
+     */
     private static final int MIN_ROWS = 16;
 
     /** An entry of {@link #recent} with its share of the branches, without its value. */
@@ -201,7 +204,7 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
             return this;
         }
         Page rest = page.value.without(row, aggregator.sum());
-        if (rest.size() >= MIN_ROWS) {
+        if (rest.size() >= MIN_ROWS || (rest.size() > 0 && isFirst(page))) {
             return new PackedMap<>(this, recent, pages.with(page.key, rest), size - 1, bytes, cursor);
         }
         PackedMap<V> unpacked = beginEdit().without(page);
@@ -209,6 +212,10 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
             unpacked = unpacked.withRecent(entry.key, entry.value);
         }
         return unpacked.editing(recent.editor());
+    }
+
+    private boolean isFirst(Node<Page> page) {
+        return page.key == Objects.requireNonNull(pages.ceiling(Long.MIN_VALUE)).key;
     }
 
     /** Continues the caller's series of updates, or begins one. */

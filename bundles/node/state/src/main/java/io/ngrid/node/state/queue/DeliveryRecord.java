@@ -152,12 +152,16 @@ public record DeliveryRecord(
 
     /** Whether the element is simply ready for its first delivery, and needs no record. */
     public boolean isTrivial() {
-        return status == Status.READY
-                && attempts == 0
-                && !ttlExempt
-                && deadLetter == null
-                && orderingKey == 0
-                && options.isNone();
+        return isNew() && options.isNone();
+    }
+
+    /** Whether it differs from a trivial record in its priority at most. Such a record is not stored, because the index implies it. */
+    boolean isImplied() {
+        return isNew() && options.expires() == NO_DEADLINE;
+    }
+
+    private boolean isNew() {
+        return status == Status.READY && attempts == 0 && !ttlExempt && deadLetter == null && orderingKey == 0;
     }
 
     /** The record of an element that has not been delivered. */

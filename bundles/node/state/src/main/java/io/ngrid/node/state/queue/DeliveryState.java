@@ -188,14 +188,14 @@ record DeliveryState(
                 ownerDeadline);
     }
 
-    /** Sets the records of a state that has none, and derives the counts and ordering keys from them. */
+    /** Sets the records of a state that has none, and derives the counts, expiries and ordering keys from them. */
     DeliveryState withLoaded(Records loaded) {
         Held counted = held;
-        OptionIndex options = OptionIndex.NONE;
+        OptionIndex options = loaded.options();
         OrderingKeys keys = ordering.editing(new Object());
         for (Node<DeliveryRecord> record : loaded) {
             counted = counted.moved(null, record.value);
-            options = options.changed(record.key, null, record.value);
+            options = options.withExpiryChanged(record.key, null, record.value);
             keys = keys.changed(record.key, null, record.value);
         }
         return new DeliveryState(

@@ -11,19 +11,45 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds elements by their {@link ElementOptions}. Derived from the records; immutable.
+ * Finds elements by their {@link ElementOptions}. Immutable.
  *
  * @param byPriority the {@linkplain DeliveryRecord#isRanked ranked} elements of each priority. They are not among the queue's runs, so the
  *     next element of the default priority is found without passing over them
  * @param ranked their number
+ * @param rankedEnd an exclusive upper bound of their sequences, which spares new elements a search
  * @param expiries the {@linkplain DeliveryRecord#removalTime removal time} of each element that has one
  */
-record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> expiries, long memoryBytes) {
+record OptionIndex(List<SequenceSet> byPriority, long ranked, long rankedEnd, PackedMap<Long> expiries, long memoryBytes) {
     static final OptionIndex NONE = new OptionIndex(
             Collections.nCopies(OfferOptions.MAX_PRIORITY + 1, SequenceSet.NONE),
             0,
+            0,
             new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))),
             0);
+
+    /** An index of the given ranked elements, without expiries. */
+    static OptionIndex of(List<SequenceSet> byPriority) {
+        long ranked = byPriority.stream().mapToLong(SequenceSet::count).sum();
+        return ranked == 0
+                ? NONE
+                : new OptionIndex(
+                        byPriority,
+                        ranked,
+                        byPriority.stream().mapToLong(SequenceSet::end).max().orElseThrow(),
+                        NONE.expiries,
+                        byPriority.stream().mapToLong(SequenceSet::memoryBytes).sum());
+    }
+
+    /** The priority of a ranked element; the default for any other sequence. */
+    int priorityOf(long sequence) {
+        for (int priority = OfferOptions.MAX_PRIORITY; ranked > 0 && sequence < rankedEnd && priority >= 0; priority--) {
+            SequenceSet set = byPriority.get(priority);
+            if (!set.isEmpty() && set.contains(sequence)) {
+                return priority;
+            }
+        }
+        return OfferOptions.DEFAULT_PRIORITY;
+    }
 
     /** Accounts for a change of a record. */
     OptionIndex changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
@@ -38,18 +64,19 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> ex
         if (after != null && after.isRanked()) {
             index = index.withRank(after.options().priority(), sequence, true);
         }
+        return index.withExpiryChanged(sequence, before, after);
+    }
+
+    OptionIndex withExpiryChanged(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
         long from = before == null ? DeliveryRecord.NO_DEADLINE : before.removalTime();
         long to = after == null ? DeliveryRecord.NO_DEADLINE : after.removalTime();
         if (from == to) {
-            return index;
+            return this;
         }
         PackedMap<Long> moved =
                 to == DeliveryRecord.NO_DEADLINE ? expiries.without(sequence) : expiries.with(sequence, to);
         return new OptionIndex(
-                index.byPriority,
-                index.ranked,
-                moved,
-                index.memoryBytes + moved.memoryBytes() - expiries.memoryBytes());
+byPriority, ranked, rankedEnd, moved, memoryBytes + moved.memoryBytes() - expiries.memoryBytes());
     }
 
     private OptionIndex withRank(int priority, long sequence, boolean present) {
@@ -58,7 +85,7 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> ex
         List<SequenceSet> sets = new ArrayList<>(byPriority);
         sets.set(priority, changed);
         return new OptionIndex(
-                sets, ranked + (present ? 1 : -1), expiries, memoryBytes + changed.memoryBytes() - old.memoryBytes());
+                sets, ranked + (present ? 1 : -1), Math.max(rankedEnd, sequence + 1), expiries, memoryBytes + changed.memoryBytes() - old.memoryBytes());
     }
 
     /** See {@link io.ngrid.node.collect.SequenceTree#editing}. */
@@ -69,7 +96,7 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> ex
         }
         List<SequenceSet> sets = new ArrayList<>(byPriority);
         sets.replaceAll(set -> set.editing(editor));
-        return new OptionIndex(sets, ranked, expiries.editing(editor), memoryBytes);
+        return new OptionIndex(sets, ranked, rankedEnd, expiries.editing(editor), memoryBytes);
     }
 
     /** The lowest ranked sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */
@@ -85,7 +112,7 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, PackedMap<Long> ex
         return byPriority.stream().mapToLong(set -> set.countBelow(sequence)).sum();
     }
 
-    /** Disregards the memory, which depends on the packing. */
+    /** Disregards the memory and the bound, which depend on the history. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof OptionIndex that

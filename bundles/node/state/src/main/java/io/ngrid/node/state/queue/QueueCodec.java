@@ -1,5 +1,7 @@
 package io.ngrid.node.state.queue;
 
+import java.util.ArrayList;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.PackedMapCodec;
 import io.ngrid.node.collect.SequenceSet;
@@ -33,8 +35,8 @@ public final class QueueCodec {
 
     private static final int KEY_BYTES = 32;
 
-    /** The runs, the leases, the other records, the numbers of the reasons, and the sizes. */
-    private static final int PACKED_MAPS = 5;
+    /** The runs, the leases, the other records, the numbers of the reasons, the ranked elements of each priority, and the sizes. */
+    private static final int PACKED_MAPS = 5 + OfferOptions.MAX_PRIORITY + 1;
 
     private final boolean packed;
 
@@ -126,6 +128,9 @@ public final class QueueCodec {
         PackedMapCodec.write(out, deliveries.records().leases());
         PackedMapCodec.write(out, deliveries.records().others());
         PackedMapCodec.write(out, deliveries.records().reasons().live().lengths());
+        for (SequenceSet ranked : deliveries.records().options().byPriority()) {
+            PackedMapCodec.write(out, ranked.lengths());
+        }
         PackedMapCodec.write(out, deliveries.sizes().bySequence());
     }
 
@@ -209,9 +214,17 @@ public final class QueueCodec {
                 PackedMapCodec.read(in, Records.NONE.leases()),
                 PackedMapCodec.read(in, Records.NONE.others()),
                 Reasons.of(readSet(in), empty.records().reasons().last()),
-                OptionIndex.NONE);
+                readRanked(in));
         ElementSizes sizes = new ElementSizes(PackedMapCodec.read(in, ElementSizes.NONE.bySequence()));
         return empty.withEarly(early).withLoaded(records).with(sizes);
+    }
+
+    private static OptionIndex readRanked(DataInput in) throws IOException {
+        List<SequenceSet> byPriority = new ArrayList<>();
+        while (byPriority.size() <= OfferOptions.MAX_PRIORITY) {
+            byPriority.add(readSet(in));
+        }
+        return OptionIndex.of(byPriority);
     }
 
     private static SequenceSet readSet(DataInput in) throws IOException {

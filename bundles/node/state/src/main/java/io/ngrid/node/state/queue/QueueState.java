@@ -360,7 +360,7 @@ public final class QueueState {
         return deliveries.records().get(sequence);
     }
 
-    /** The elements from a sequence on that have a record, lowest first. They include all held elements and all dead letters. */
+    /** The elements from a sequence on that have a stored record, lowest first. They include all held elements and all dead letters. */
     public Iterator<RecordedElement> recordsFrom(long sequence) {
         return deliveries.recordsFrom(sequence);
     }

@@ -1,5 +1,8 @@
 package io.ngrid.node.state.queue;
 
+import java.util.stream.IntStream;
+import java.util.List;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.node.collect.Nodes;
 import io.ngrid.node.collect.PackedMap;
 import io.ngrid.node.collect.SequenceTree.Node;
@@ -9,11 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records of a queue's elements, by sequence. Those in flight are kept apart, so that the cost of using and listing leases does not
- * depend on the number of waiting elements. Immutable.
+ * depend on the number of waiting elements. Only {@link #get} returns {@linkplain DeliveryRecord#isImplied implied} records. Immutable.
  */
 record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> others, Reasons reasons, OptionIndex options)
         implements Iterable<Node<DeliveryRecord>> {
     private static final PackedMap<DeliveryRecord> EMPTY = new PackedMap<>(new RecordLayout());
+
+    private static final List<DeliveryRecord> IMPLIED = IntStream.rangeClosed(0, OfferOptions.MAX_PRIORITY)
+            .mapToObj(priority ->
+                    DeliveryRecord.offered(0, 0).with(ElementOptions.of(priority, DeliveryRecord.NO_DEADLINE)))
+            .toList();
 
     static final Records NONE = new Records(EMPTY, EMPTY, Reasons.NONE, OptionIndex.NONE);
 
@@ -37,7 +45,12 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
     @Nullable
     DeliveryRecord get(long sequence) {
         DeliveryRecord lease = leases.get(sequence);
-        return lease != null ? lease : others.get(sequence);
+        DeliveryRecord stored = lease != null ? lease : others.get(sequence);
+        if (stored != null) {
+            return stored;
+        }
+        int priority = options.priorityOf(sequence);
+        return priority == OfferOptions.DEFAULT_PRIORITY ? null : IMPLIED.get(priority);
     }
 
     /** The first record at or after a sequence. */
@@ -76,10 +89,14 @@ record Records(PackedMap<DeliveryRecord> leases, PackedMap<DeliveryRecord> other
             long sequence,
             @Nullable DeliveryRecord before,
             @Nullable DeliveryRecord after) {
-        if (after != null && (after.status() == Status.IN_FLIGHT) == inFlight) {
+        if (after != null && isStored(after, inFlight)) {
             return map.with(sequence, after);
         }
-        return before != null && (before.status() == Status.IN_FLIGHT) == inFlight ? map.without(sequence) : map;
+        return before != null && isStored(before, inFlight) ? map.without(sequence) : map;
+    }
+
+    private static boolean isStored(DeliveryRecord record, boolean inFlight) {
+        return (record.status() == Status.IN_FLIGHT) == inFlight && !record.isImplied();
     }
 
     Records with(Reasons changed) {
