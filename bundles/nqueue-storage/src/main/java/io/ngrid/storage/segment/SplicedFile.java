@@ -93,7 +93,9 @@ public final class SplicedFile implements DiskFile {
             int last = lastAdjacent(parts, first);
             int source = parts.get(first).source();
             int length = parts.get(last).source() + parts.get(last).length() - source;
-            bodies = length > bodies.capacity() ? ByteBuffer.allocate(length) : bodies.clear().limit(length);
+            bodies = length > bodies.capacity()
+                    ? ByteBuffer.allocate(length)
+                    : bodies.clear().limit(length);
             fill(bodies, log, SplicedLayout.linkPath(path), source);
             for (Splice part : parts.subList(first, last + 1)) {
                 copyKept(kept, target, at, part.start());

@@ -309,7 +309,7 @@ class QueueBudgetTest {
     }
 
     private static Action publish(String region) {
-        return with(TOPIC, OfferOptions.NONE.withPriority(9).withHeader("region", region));
+        return with(TOPIC, OfferOptions.NONE.withTimeToLive(Duration.ofDays(1)).withHeader("region", region));
     }
 
     @Test

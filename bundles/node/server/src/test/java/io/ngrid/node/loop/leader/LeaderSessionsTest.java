@@ -16,7 +16,8 @@ class LeaderSessionsTest {
         GridState state = TestGrid.withSession().state;
         UUID session = state.sessionOwners().keySet().iterator().next();
         Member refilled = new Member(state.sessionOwners().get(session).node(), new StorageId(new UUID(8, 8)));
-        LeaderSessions sessions = new LeaderSessions(new Member(new NodeId("leader"), new StorageId(new UUID(9, 9))), 10, 0);
+        LeaderSessions sessions =
+                new LeaderSessions(new Member(new NodeId("leader"), new StorageId(new UUID(9, 9))), 10, 0);
 
         sessions.recordUser(refilled, session);
         sessions.recordContact(refilled, 15);

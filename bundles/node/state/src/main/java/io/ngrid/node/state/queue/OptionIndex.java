@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param rankedEnd an exclusive upper bound of their sequences, which spares new elements a search
  * @param expiries the {@linkplain DeliveryRecord#removalTime removal time} of each element that has one
  */
-record OptionIndex(List<SequenceSet> byPriority, long ranked, long rankedEnd, PackedMap<Long> expiries, long memoryBytes) {
+record OptionIndex(
+        List<SequenceSet> byPriority, long ranked, long rankedEnd, PackedMap<Long> expiries, long memoryBytes) {
     static final OptionIndex NONE = new OptionIndex(
             Collections.nCopies(OfferOptions.MAX_PRIORITY + 1, SequenceSet.NONE),
             0,
@@ -42,7 +43,9 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, long rankedEnd, Pa
 
     /** The priority of a ranked element; the default for any other sequence. */
     int priorityOf(long sequence) {
-        for (int priority = OfferOptions.MAX_PRIORITY; ranked > 0 && sequence < rankedEnd && priority >= 0; priority--) {
+        for (int priority = OfferOptions.MAX_PRIORITY;
+                ranked > 0 && sequence < rankedEnd && priority >= 0;
+                priority--) {
             SequenceSet set = byPriority.get(priority);
             if (!set.isEmpty() && set.contains(sequence)) {
                 return priority;
@@ -76,7 +79,7 @@ record OptionIndex(List<SequenceSet> byPriority, long ranked, long rankedEnd, Pa
         PackedMap<Long> moved =
                 to == DeliveryRecord.NO_DEADLINE ? expiries.without(sequence) : expiries.with(sequence, to);
         return new OptionIndex(
-byPriority, ranked, rankedEnd, moved, memoryBytes + moved.memoryBytes() - expiries.memoryBytes());
+                byPriority, ranked, rankedEnd, moved, memoryBytes + moved.memoryBytes() - expiries.memoryBytes());
     }
 
     private OptionIndex withRank(int priority, long sequence, boolean present) {
@@ -85,7 +88,11 @@ byPriority, ranked, rankedEnd, moved, memoryBytes + moved.memoryBytes() - expiri
         List<SequenceSet> sets = new ArrayList<>(byPriority);
         sets.set(priority, changed);
         return new OptionIndex(
-                sets, ranked + (present ? 1 : -1), Math.max(rankedEnd, sequence + 1), expiries, memoryBytes + changed.memoryBytes() - old.memoryBytes());
+                sets,
+                ranked + (present ? 1 : -1),
+                Math.max(rankedEnd, sequence + 1),
+                expiries,
+                memoryBytes + changed.memoryBytes() - old.memoryBytes());
     }
 
     /** See {@link io.ngrid.node.collect.SequenceTree#editing}. */

@@ -1,13 +1,13 @@
 package io.ngrid.node.state.queue;
 
-import java.util.stream.IntStream;
-import java.util.List;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.node.collect.Nodes;
 import io.ngrid.node.collect.PackedMap;
 import io.ngrid.node.collect.SequenceTree.Node;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import java.util.Iterator;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
