@@ -43,6 +43,9 @@
     <!-- Runtime -->
     <karaf.version>4.4.10</karaf.version>
     <netty.version>4.2.20.Final</netty.version>
+    <protonj2.version>1.5.0</protonj2.version>
+    <qpid-jms.jakarta.version>2.10.0</qpid-jms.jakarta.version>
+    <qpid-jms.javax.version>1.16.0</qpid-jms.javax.version>
     <kryo.version>5.6.2</kryo.version>
     <vavr.version>0.10.7</vavr.version>
     <jackson.version>2.22.4</jackson.version>
@@ -183,6 +186,11 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-json</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-amqp</artifactId>
         <version>${project.parent.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,7 @@
     <module>shell</module>
     <module>metrics</module>
     <module>console</module>
+    <module>amqp</module>
     <module>examples/producer</module>
     <module>examples/consumer</module>
     <module>examples/shop</module>
