@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,24 +23,59 @@ import org.jspecify.annotations.Nullable;
  * next character literal. There is no negation, wildcard or comparison. So that they are not mistaken for one, the characters
  * {@code ! < > ( ) * ' "} need a backslash, and so does the space before the words {@code and} and {@code or}.
  *
+ * <p>A filter can instead be a {@linkplain #selector(String) selector}, whose text form is {@code selector(TEXT)} with the text unchanged.
+ *
  * @since 1.5
  */
 public final class HeaderFilter {
     /** The maximum total length of the names and values, counting one more character for each. */
     public static final int MAX_LENGTH = 8_192;
 
+    /** The maximum length of a selector. */
+    public static final int MAX_SELECTOR = 4_096;
+
     /** Matches every publication. */
-    public static final HeaderFilter ALL = new HeaderFilter(Collections.emptySortedMap());
+    public static final HeaderFilter ALL = new HeaderFilter(Collections.emptySortedMap(), null);
 
     private static final String ALL_TEXT = "all";
+    private static final String SELECTOR_START = "selector(";
 
     /** The operators of other filter languages. */
     private static final Pattern OPERATOR = Pattern.compile("(?i)[!<>()*'\"]|(?<!,) (?=(and|or) )");
 
     private final SortedMap<String, SortedSet<String>> allowed;
+    private final @Nullable String selector;
 
-    private HeaderFilter(SortedMap<String, SortedSet<String>> allowed) {
+    private HeaderFilter(SortedMap<String, SortedSet<String>> allowed, @Nullable String selector) {
         this.allowed = allowed;
+        this.selector = selector;
+    }
+
+    /**
+     * Returns a filter that publishers evaluate, such as a JMS selector. The cluster does not interpret the text: the subscription gets every
+     * publication that does not list it in {@link OfferOptions#withUnmatchedSelectors}, so its consumers must evaluate it too.
+     *
+     * @param text 1 to {@value #MAX_SELECTOR} characters
+     * @return the filter
+     * @throws ConfigurationException if the text is empty, too long, or contains an unpaired surrogate
+     */
+    public static HeaderFilter selector(String text) {
+        if (text.isEmpty()
+                || text.length() > MAX_SELECTOR
+                || text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw new ConfigurationException("selector '" + Printable.value(text) + "' is not allowed: 1 to "
+                    + MAX_SELECTOR + " characters of well-formed text");
+        }
+        return new HeaderFilter(Collections.emptySortedMap(), text);
+    }
+
+    /**
+     * Returns the text of a {@linkplain #selector(String) selector}.
+     *
+     * @return the text; empty if this filter is not a selector
+     */
+    public Optional<String> selector() {
+        return Optional.ofNullable(selector);
     }
 
     /**
@@ -49,6 +86,10 @@ public final class HeaderFilter {
      * @throws ConfigurationException if the text is malformed or names a header twice, or see {@link #with}
      */
     public static HeaderFilter parse(String text) {
+        String trimmed = text.trim();
+        if (trimmed.startsWith(SELECTOR_START) && trimmed.endsWith(")")) {
+            return selector(trimmed.substring(SELECTOR_START.length(), trimmed.length() - 1));
+        }
         if (OPERATOR.matcher(text.replaceAll("(?s)\\\\.", "_")).find()) {
             throw new ConfigurationException(
                     "filter '" + Printable.value(text) + "' is not allowed: a filter only lists values, as in"
@@ -78,10 +119,13 @@ public final class HeaderFilter {
      * @param header the name of the header; not empty
      * @param values its allowed values; at least one
      * @return the changed filter
-     * @throws ConfigurationException if the filter would name more than {@value OfferOptions#MAX_HEADERS} headers, or be longer than
+     * @throws ConfigurationException if the filter is a selector, would name more than {@value OfferOptions#MAX_HEADERS} headers, or be longer than
      *     {@value #MAX_LENGTH} characters
      */
     public HeaderFilter with(String header, String... values) {
+        if (selector != null) {
+            throw new ConfigurationException("a selector cannot be combined with conditions on headers");
+        }
         SortedMap<String, SortedSet<String>> more = new TreeMap<>(allowed);
         more.put(header, new TreeSet<>(List.of(values)));
         StringBuilder all = new StringBuilder();
@@ -97,14 +141,14 @@ public final class HeaderFilter {
                     + OfferOptions.MAX_HEADERS + " named headers, each with at least one value, and " + MAX_LENGTH
                     + " characters of well-formed text in total");
         }
-        return new HeaderFilter(more);
+        return new HeaderFilter(more, null);
     }
 
     /**
      * Returns whether a publication matches.
      *
      * @param headers its headers
-     * @return {@code true} if all conditions hold
+     * @return {@code true} if all conditions hold; a selector has none
      */
     public boolean matches(Map<String, String> headers) {
         for (Map.Entry<String, SortedSet<String>> condition : allowed.entrySet()) {
@@ -164,17 +208,20 @@ public final class HeaderFilter {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof HeaderFilter that && allowed.equals(that.allowed);
+        return other instanceof HeaderFilter that && allowed.equals(that.allowed) && Objects.equals(selector, that.selector);
     }
 
     @Override
     public int hashCode() {
-        return allowed.hashCode();
+        return allowed.hashCode() + Objects.hashCode(selector);
     }
 
     /** Returns the text form, with headers and values in alphabetical order. */
     @Override
     public String toString() {
+        if (selector != null) {
+            return SELECTOR_START + selector + ")";
+        }
         return allowed.isEmpty()
                 ? ALL_TEXT
                 : allowed.entrySet().stream()

@@ -3,6 +3,7 @@ package io.ngrid.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -320,7 +321,7 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Continues the ownership of a temporary queue whose node has stopped.
+     * Continues the ownership of a temporary queue whose node has stopped, or shares it with other owners.
      *
      * @param name the name of the queue
      * @param codec the codec for the elements
@@ -365,6 +366,19 @@ public interface NGridNode extends AutoCloseable {
      */
     default AtomicResult atomically(List<? extends AtomicPart> parts) {
         throw new UnsupportedOperationException("atomically");
+    }
+
+    /**
+     * The asynchronous form of {@link #atomically(List)}. It uses no thread while it waits, and the operations that one thread starts are
+     * applied in that order. Like {@link DistributedQueue#offerAsync(Object)}, it blocks only while the node has too many calls in progress.
+     *
+     * @param parts the parts
+     * @return a future of the result, or of the exception that {@code atomically} would throw
+     * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
+     * @since 1.5
+     */
+    default CompletableFuture<AtomicResult> atomicallyAsync(List<? extends AtomicPart> parts) {
+        throw new UnsupportedOperationException("atomicallyAsync");
     }
 
     /**

@@ -1,11 +1,13 @@
 package io.ngrid.api;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ public final class OfferOptions {
 
     /** No options. */
     public static final OfferOptions NONE =
-            new OfferOptions(null, null, Map.of(), Duration.ZERO, DEFAULT_PRIORITY, null);
+            new OfferOptions(null, null, Map.of(), Duration.ZERO, DEFAULT_PRIORITY, null, Extras.NONE);
 
     private final @Nullable String deduplicationKey;
     private final @Nullable String orderingKey;
@@ -54,6 +56,14 @@ public final class OfferOptions {
     private final Duration delay;
     private final int priority;
     private final @Nullable Duration timeToLive;
+    private final Extras extras;
+
+    /** The options that gateways for other protocols use. */
+    @SuppressWarnings("ArrayRecordComponent") // The array is private, and the record is never compared.
+    private record Extras(
+            byte @Nullable [] attachment, Map<String, String> headers, boolean duplicateOmitted, Set<String> unmatched) {
+        static final Extras NONE = new Extras(null, Map.of(), false, Set.of());
+    }
 
     private OfferOptions(
             @Nullable String deduplicationKey,
@@ -61,13 +71,15 @@ public final class OfferOptions {
             Map<String, String> headers,
             Duration delay,
             int priority,
-            @Nullable Duration timeToLive) {
+            @Nullable Duration timeToLive,
+            Extras extras) {
         this.deduplicationKey = deduplicationKey;
         this.orderingKey = orderingKey;
         this.headers = headers;
         this.delay = delay;
         this.priority = priority;
         this.timeToLive = timeToLive;
+        this.extras = extras;
     }
 
     /**
@@ -77,7 +89,7 @@ public final class OfferOptions {
      * @return the changed options
      */
     public OfferOptions withDeduplicationKey(String key) {
-        return new OfferOptions(Objects.requireNonNull(key, "key"), orderingKey, headers, delay, priority, timeToLive);
+        return new OfferOptions(Objects.requireNonNull(key, "key"), orderingKey, headers, delay, priority, timeToLive, extras);
     }
 
     /**
@@ -91,7 +103,7 @@ public final class OfferOptions {
             throw new IllegalArgumentException(
                     "an ordering key of " + key.length() + " characters is not allowed: 1 to " + MAX_ORDERING_KEY);
         }
-        return new OfferOptions(deduplicationKey, wellFormed(key), headers, delay, priority, timeToLive);
+        return new OfferOptions(deduplicationKey, wellFormed(key), headers, delay, priority, timeToLive, extras);
     }
 
     /**
@@ -114,7 +126,7 @@ public final class OfferOptions {
                             + " named headers with " + MAX_HEADER_LENGTH + " characters in total");
         }
         return new OfferOptions(
-                deduplicationKey, orderingKey, Collections.unmodifiableMap(more), delay, priority, timeToLive);
+                deduplicationKey, orderingKey, Collections.unmodifiableMap(more), delay, priority, timeToLive, extras);
     }
 
     /**
@@ -127,7 +139,7 @@ public final class OfferOptions {
         if (time.isNegative() || time.compareTo(Delivery.MAX_DELAY) > 0) {
             throw new IllegalArgumentException("a delay of " + time + " is not allowed: 0 to 366 days");
         }
-        return new OfferOptions(deduplicationKey, orderingKey, headers, time, priority, timeToLive);
+        return new OfferOptions(deduplicationKey, orderingKey, headers, time, priority, timeToLive, extras);
     }
 
     /**
@@ -142,7 +154,7 @@ public final class OfferOptions {
         if (value < 0 || value > MAX_PRIORITY) {
             throw new IllegalArgumentException("a priority of " + value + " is not allowed: 0 to " + MAX_PRIORITY);
         }
-        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, value, timeToLive);
+        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, value, timeToLive, extras);
     }
 
     /**
@@ -157,7 +169,96 @@ public final class OfferOptions {
         if (Objects.requireNonNull(time, "time to live").compareTo(MIN_TTL) < 0 || time.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("a time to live of " + time + " is not allowed: 1 ms to 3660 days");
         }
-        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, priority, time);
+        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, priority, time, extras);
+    }
+
+    /**
+     * Stores opaque bytes with the element, such as the parts of a message that are not its body. They and their headers are exempt from the
+     * limits of {@link #withHeader}, but count toward the size of the element. Replaces an earlier attachment and its headers.
+     *
+     * @param attachment the bytes, which are copied; may be empty
+     * @param described headers that describe the attachment. Consumers and filters see them like other headers; {@link #withHeader} takes
+     *     precedence for the same name
+     * @return the changed options
+     * @throws IllegalArgumentException if a name is empty, or a name or value contains an unpaired surrogate
+     * @since 1.5
+     */
+    public OfferOptions withAttachment(byte[] attachment, Map<String, String> described) {
+        Map<String, String> copy = new LinkedHashMap<>();
+        described.forEach((name, value) -> copy.put(wellFormed(name), wellFormed(value)));
+        if (copy.containsKey("")) {
+            throw new IllegalArgumentException("a header of an attachment must have a name");
+        }
+        return with(new Extras(
+                attachment.clone(), Collections.unmodifiableMap(copy), extras.duplicateOmitted(), extras.unmatched()));
+    }
+
+    /**
+     * Lets an {@linkplain NGridNode#atomically atomic operation} leave this offer out if it is a duplicate, also of an earlier part, and apply
+     * the other parts. Without this option, a duplicate fails the whole operation. It has no effect on other offers, and is not stored.
+     *
+     * @return the changed options
+     * @since 1.5
+     */
+    public OfferOptions withDuplicateOmitted() {
+        return with(new Extras(extras.attachment(), extras.headers(), true, extras.unmatched()));
+    }
+
+    /**
+     * Keeps a publication out of the subscriptions whose filter is one of these {@linkplain HeaderFilter#selector(String) selectors}. All
+     * subscriptions with other selectors get it, so a publisher that does not know a subscription yet never withholds an element from it. The
+     * option replaces earlier selectors, has no effect on an offer to a queue, and is not stored.
+     *
+     * @param selectors the exact texts of the selectors that the publication does not match
+     * @return the changed options
+     * @since 1.5
+     */
+    public OfferOptions withUnmatchedSelectors(Collection<String> selectors) {
+        return with(new Extras(extras.attachment(), extras.headers(), extras.duplicateOmitted(), Set.copyOf(selectors)));
+    }
+
+    private OfferOptions with(Extras changed) {
+        return new OfferOptions(deduplicationKey, orderingKey, headers, delay, priority, timeToLive, changed);
+    }
+
+    /**
+     * Returns the attachment.
+     *
+     * @return a copy of the bytes, if any
+     * @since 1.5
+     */
+    public Optional<byte[]> attachment() {
+        return Optional.ofNullable(extras.attachment()).map(byte[]::clone);
+    }
+
+    /**
+     * Returns the headers that describe the attachment.
+     *
+     * @return an unmodifiable map, in the given order
+     * @since 1.5
+     */
+    public Map<String, String> attachmentHeaders() {
+        return extras.headers();
+    }
+
+    /**
+     * Returns whether an atomic operation leaves the offer out if it is a duplicate.
+     *
+     * @return {@code true} after {@link #withDuplicateOmitted}
+     * @since 1.5
+     */
+    public boolean isDuplicateOmitted() {
+        return extras.duplicateOmitted();
+    }
+
+    /**
+     * Returns the selectors that the publication does not match.
+     *
+     * @return an unmodifiable set
+     * @since 1.5
+     */
+    public Set<String> unmatchedSelectors() {
+        return extras.unmatched();
     }
 
     /**
@@ -199,7 +300,7 @@ public final class OfferOptions {
     }
 
     /**
-     * Returns the headers.
+     * Returns the headers, without {@linkplain #attachmentHeaders those of the attachment}.
      *
      * @return an unmodifiable map, in the order of addition
      */

@@ -117,4 +117,14 @@ public interface QueueAdmin<E> {
      * @return true between {@link #pause} and {@link #resume}
      */
     boolean isPaused();
+
+    /**
+     * Starts a scan of the ready elements. Does not contact the cluster.
+     *
+     * @return a scan that has skipped nothing
+     * @since 1.5
+     */
+    default QueueScan<E> scan() {
+        throw new UnsupportedOperationException("scan");
+    }
 }

@@ -117,4 +117,14 @@ public interface QueueElement<E> {
     default Optional<Duration> timeToLive() {
         return Optional.empty();
     }
+
+    /**
+     * Returns the {@linkplain OfferOptions#withAttachment attachment} with which the element was offered. Its headers are part of {@link #headers}.
+     *
+     * @return a copy of the bytes, if any
+     * @since 1.5
+     */
+    default Optional<byte[]> attachment() {
+        return Optional.empty();
+    }
 }

@@ -58,6 +58,15 @@ public interface TemporaryQueue<E> extends AutoCloseable {
     void onMissed(Runnable callback);
 
     /**
+     * Gives up this ownership without deleting the queue, and does not block. The queue remains while another owner renews it (see
+     * {@link NGridNode#resumeTemporaryQueue}), and otherwise until its lease expires. Afterwards {@link #isOpen} returns {@code false},
+     * {@link #close} has no effect, and no callback starts.
+     */
+    default void abandon() {
+        throw new UnsupportedOperationException("abandon");
+    }
+
+    /**
      * Deletes the queue. If the cluster is unavailable, the queue is deleted when its lease expires. Closing it again has no effect.
      */
     @Override
