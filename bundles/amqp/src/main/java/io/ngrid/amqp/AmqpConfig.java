@@ -1,0 +1,799 @@
+package io.ngrid.amqp;
+
+import static io.ngrid.amqp.ConfigValues.duration;
+import static io.ngrid.amqp.ConfigValues.flag;
+import static io.ngrid.amqp.ConfigValues.inRange;
+import static io.ngrid.amqp.ConfigValues.list;
+import static io.ngrid.amqp.ConfigValues.number;
+import static io.ngrid.amqp.ConfigValues.path;
+import static io.ngrid.amqp.ConfigValues.size;
+
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Printable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The immutable, validated configuration of an {@link AmqpServer}. Every setting but the authenticator has a default.
+ *
+ * @since 1.5
+ */
+public final class AmqpConfig {
+    /** The default TCP port. */
+    public static final int DEFAULT_PORT = 5672;
+
+    /** The port of a server that accepts only {@link LocalLogin}s. */
+    public static final int OFF = -1;
+
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final Pattern ROLE_KEY = Pattern.compile("role\\.(.+)\\.(send|consume|create)");
+
+    private final Authenticator authenticator;
+    private final Map<Grant, List<String>> grants;
+    private final String host;
+    private final int port;
+    private final boolean insecure;
+    private final @Nullable Path tlsCertificate;
+    private final @Nullable Path tlsKey;
+    private final @Nullable Path tlsTrusted;
+    private final @Nullable Path tlsPasswordFile;
+    private final List<String> tlsProtocols;
+    private final List<String> tlsCiphers;
+    private final int frameSizeMax;
+    private final int messageSizeMax;
+    private final long bufferMax;
+    private final int connectionsMax;
+    private final int handshakesMax;
+    private final int sessionsMax;
+    private final int linksMax;
+    private final int transactionsMax;
+    private final int selectorLengthMax;
+    private final Duration handshakeTimeout;
+    private final Duration idleTimeout;
+    private final Duration transactionTimeout;
+    private final Duration lease;
+    private final Duration redeliveryDelay;
+    private final Duration redeliveryDelayMax;
+    private final boolean deduplicateByMessageId;
+    private final boolean autoCreate;
+
+    private record Grant(String role, Permission permission) {
+        Grant {
+            role = role.toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private AmqpConfig(Builder builder) {
+        host = builder.host;
+        port = (int) inRange("port", builder.port, OFF, 65_535);
+        insecure = builder.insecure;
+        tlsCertificate = builder.tlsCertificate;
+        tlsKey = builder.tlsKey;
+        tlsTrusted = builder.tlsTrusted;
+        tlsPasswordFile = builder.tlsPasswordFile;
+        tlsProtocols = builder.tlsProtocols;
+        tlsCiphers = builder.tlsCiphers;
+        frameSizeMax = (int) inRange("frame.size.max", builder.frameSizeMax, 4 << 10, 1 << 20);
+        messageSizeMax = (int) inRange("message.size.max", builder.messageSizeMax, 1 << 10, 16 << 20);
+        bufferMax = inRange("buffer.max", builder.bufferMax, 4L * messageSizeMax, 1L << 40);
+        connectionsMax = (int) inRange("connections.max", builder.connectionsMax, 1, 1_000_000);
+        handshakesMax = (int) inRange("handshakes.max", builder.handshakesMax, 1, 1_000_000);
+        sessionsMax = (int) inRange("sessions.max", builder.sessionsMax, 1, 32_768);
+        linksMax = (int) inRange("links.max", builder.linksMax, 1, 65_536);
+        transactionsMax = (int) inRange("transactions.max", builder.transactionsMax, 1, 65_536);
+        selectorLengthMax = (int) inRange("selector.length.max", builder.selectorLengthMax, 1, 16_384);
+        handshakeTimeout = inRange("handshake.timeout", builder.handshakeTimeout, Duration.ofMillis(100), HOUR);
+        idleTimeout = inRange("idle.timeout", builder.idleTimeout, Duration.ofMillis(200), HOUR);
+        transactionTimeout = inRange("transaction.timeout", builder.transactionTimeout, Duration.ofMillis(100), DAY);
+        lease = inRange("lease", builder.lease, Duration.ofSeconds(1), HOUR);
+        redeliveryDelay = inRange("redelivery.delay", builder.redeliveryDelay, Duration.ZERO, DAY);
+        redeliveryDelayMax = inRange("redelivery.delay.max", builder.redeliveryDelayMax, redeliveryDelay, DAY);
+        deduplicateByMessageId = builder.deduplicateByMessageId;
+        autoCreate = builder.autoCreate;
+        if (host.isBlank()) {
+            throw ConfigValues.invalid("host", host, "a host name or address");
+        }
+        if (tlsCertificate == null && (tlsKey != null || tlsTrusted != null)) {
+            throw new ConfigurationException((tlsKey != null ? "tls.key" : "tls.trusted")
+                    + " has no effect without tls.certificate: set it to the server's certificate file");
+        }
+        if (builder.authenticator == null && port != OFF) {
+            throw new ConfigurationException(
+                    "The AMQP server has no authenticator, and every connection must log in: call authenticator()");
+        }
+        authenticator = builder.authenticator != null ? builder.authenticator : (user, password) -> Set.of();
+        grants = Map.copyOf(builder.grants);
+    }
+
+    /**
+     * Returns a builder with the defaults. The role {@code admin} may do everything, and {@code manager} may send and
+     * consume.
+     *
+     * @return the builder
+     */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /**
+     * Returns what checks the logins.
+     *
+     * @return the authenticator
+     */
+    public Authenticator authenticator() {
+        return authenticator;
+    }
+
+    /**
+     * Returns the addresses for which a role has a permission.
+     *
+     * @param role the role, in any case
+     * @param permission the permission
+     * @return patterns in which {@code *} stands for any text
+     */
+    public List<String> patterns(String role, Permission permission) {
+        return grants.getOrDefault(new Grant(role, permission), List.of());
+    }
+
+    /**
+     * Returns the name or address on which the server listens. Beyond loopback, it requires TLS or {@code insecure}.
+     *
+     * @return the value of {@code host}
+     */
+    public String host() {
+        return host;
+    }
+
+    /**
+     * Returns the TCP port: 0 selects a free one, and {@link AmqpConfig#OFF} leaves only {@link LocalLogin}s.
+     *
+     * @return the value of {@code port}
+     */
+    public int port() {
+        return port;
+    }
+
+    /**
+     * Returns whether passwords and messages may travel unencrypted beyond loopback.
+     *
+     * @return the value of {@code insecure}
+     */
+    public boolean insecure() {
+        return insecure;
+    }
+
+    /**
+     * Returns the PEM or PKCS12 file with the server's certificate and intermediates, which enables TLS.
+     *
+     * @return the value of {@code tls.certificate}
+     */
+    public Optional<Path> tlsCertificate() {
+        return Optional.ofNullable(tlsCertificate);
+    }
+
+    /**
+     * Returns the file with the private key, if the certificate's file does not contain it.
+     *
+     * @return the value of {@code tls.key}
+     */
+    public Optional<Path> tlsKey() {
+        return Optional.ofNullable(tlsKey);
+    }
+
+    /**
+     * Returns the file of authorities of which clients must present a certificate, in addition to their password.
+     *
+     * @return the value of {@code tls.trusted}
+     */
+    public Optional<Path> tlsTrusted() {
+        return Optional.ofNullable(tlsTrusted);
+    }
+
+    /**
+     * Returns the file whose first line is the PKCS12 password.
+     *
+     * @return the value of {@code tls.password.file}
+     */
+    public Optional<Path> tlsPasswordFile() {
+        return Optional.ofNullable(tlsPasswordFile);
+    }
+
+    /**
+     * Returns the allowed TLS versions; none means the JDK's defaults.
+     *
+     * @return the value of {@code tls.protocols}
+     */
+    public List<String> tlsProtocols() {
+        return tlsProtocols;
+    }
+
+    /**
+     * Returns the allowed cipher suites; none means the JDK's defaults.
+     *
+     * @return the value of {@code tls.ciphers}
+     */
+    public List<String> tlsCiphers() {
+        return tlsCiphers;
+    }
+
+    /**
+     * Returns the size of the largest frame, in bytes.
+     *
+     * @return the value of {@code frame.size.max}
+     */
+    public int frameSizeMax() {
+        return frameSizeMax;
+    }
+
+    /**
+     * Returns the size of the largest encoded message that a client may send, in bytes.
+     *
+     * @return the value of {@code message.size.max}
+     */
+    public int messageSizeMax() {
+        return messageSizeMax;
+    }
+
+    /**
+     * Returns the limit on the bytes of the messages that all connections together keep in memory.
+     *
+     * @return the value of {@code buffer.max}
+     */
+    public long bufferMax() {
+        return bufferMax;
+    }
+
+    /**
+     * Returns the limit on connections.
+     *
+     * @return the value of {@code connections.max}
+     */
+    public int connectionsMax() {
+        return connectionsMax;
+    }
+
+    /**
+     * Returns the limit on connections that have not logged in yet.
+     *
+     * @return the value of {@code handshakes.max}
+     */
+    public int handshakesMax() {
+        return handshakesMax;
+    }
+
+    /**
+     * Returns the limit on the sessions of a connection.
+     *
+     * @return the value of {@code sessions.max}
+     */
+    public int sessionsMax() {
+        return sessionsMax;
+    }
+
+    /**
+     * Returns the limit on the links of a connection.
+     *
+     * @return the value of {@code links.max}
+     */
+    public int linksMax() {
+        return linksMax;
+    }
+
+    /**
+     * Returns the limit on the open transactions of a connection.
+     *
+     * @return the value of {@code transactions.max}
+     */
+    public int transactionsMax() {
+        return transactionsMax;
+    }
+
+    /**
+     * Returns the limit on the characters of a selector.
+     *
+     * @return the value of {@code selector.length.max}
+     */
+    public int selectorLengthMax() {
+        return selectorLengthMax;
+    }
+
+    /**
+     * Returns the time in which a client must finish TLS, log in and open its connection.
+     *
+     * @return the value of {@code handshake.timeout}
+     */
+    public Duration handshakeTimeout() {
+        return handshakeTimeout;
+    }
+
+    /**
+     * Returns the time after which the server ends a silent connection.
+     *
+     * @return the value of {@code idle.timeout}
+     */
+    public Duration idleTimeout() {
+        return idleTimeout;
+    }
+
+    /**
+     * Returns the time after its first message at which an open transaction is rolled back.
+     *
+     * @return the value of {@code transaction.timeout}
+     */
+    public Duration transactionTimeout() {
+        return transactionTimeout;
+    }
+
+    /**
+     * Returns the lease that the server renews for what a client holds. If the server's process dies, it is freed after this time.
+     *
+     * @return the value of {@code lease}
+     */
+    public Duration lease() {
+        return lease;
+    }
+
+    /**
+     * Returns the delay after the first failed delivery of a message, which doubles with each further one.
+     *
+     * @return the value of {@code redelivery.delay}
+     */
+    public Duration redeliveryDelay() {
+        return redeliveryDelay;
+    }
+
+    /**
+     * Returns the longest delay after a failed delivery.
+     *
+     * @return the value of {@code redelivery.delay.max}
+     */
+    public Duration redeliveryDelayMax() {
+        return redeliveryDelayMax;
+    }
+
+    /**
+     * Returns whether a message without a deduplication property is deduplicated by its message ID.
+     *
+     * @return the value of {@code deduplicate.by.message.id}
+     */
+    public boolean deduplicateByMessageId() {
+        return deduplicateByMessageId;
+    }
+
+    /**
+     * Returns whether clients with the permission create queues and topics by using them.
+     *
+     * @return the value of {@code auto.create}
+     */
+    public boolean autoCreate() {
+        return autoCreate;
+    }
+
+    /** A builder for {@link AmqpConfig}. It is not thread-safe. */
+    public static final class Builder {
+        private final Map<Grant, List<String>> grants = new HashMap<>();
+        private @Nullable Authenticator authenticator;
+        private String host = "127.0.0.1";
+        private int port = DEFAULT_PORT;
+        private boolean insecure;
+        private @Nullable Path tlsCertificate;
+        private @Nullable Path tlsKey;
+        private @Nullable Path tlsTrusted;
+        private @Nullable Path tlsPasswordFile;
+        private List<String> tlsProtocols = List.of();
+        private List<String> tlsCiphers = List.of();
+        private long frameSizeMax = 64 << 10;
+        private long messageSizeMax = 8 << 20;
+        private long bufferMax = Math.max(64 << 20, Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8));
+        private int connectionsMax = 4_096;
+        private int handshakesMax = 256;
+        private int sessionsMax = 1_024;
+        private int linksMax = 2_048;
+        private int transactionsMax = 1_024;
+        private int selectorLengthMax = 2_048;
+        private Duration handshakeTimeout = Duration.ofSeconds(10);
+        private Duration idleTimeout = Duration.ofSeconds(30);
+        private Duration transactionTimeout = Duration.ofMinutes(5);
+        private Duration lease = Duration.ofSeconds(30);
+        private Duration redeliveryDelay = Duration.ofMillis(100);
+        private Duration redeliveryDelayMax = Duration.ofSeconds(30);
+        private boolean deduplicateByMessageId;
+        private boolean autoCreate = true;
+
+        private Builder() {
+            for (Permission permission : Permission.values()) {
+                grants.put(new Grant("admin", permission), List.of("*"));
+            }
+            grants.put(new Grant("manager", Permission.SEND), List.of("*"));
+            grants.put(new Grant("manager", Permission.CONSUME), List.of("*"));
+        }
+
+        /**
+         * Sets what checks the logins.
+         *
+         * @param value the authenticator
+         * @return this builder
+         */
+        public Builder authenticator(Authenticator value) {
+            authenticator = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets the addresses for which a role has a permission, in place of the previous ones.
+         *
+         * @param role the role, in any case
+         * @param permission the permission
+         * @param patterns addresses in which {@code *} stands for any text
+         * @return this builder
+         */
+        public Builder role(String role, Permission permission, String... patterns) {
+            grants.put(new Grant(role, permission), List.of(patterns));
+            return this;
+        }
+
+        /**
+         * Sets {@code host}.
+         *
+         * @param value see {@link AmqpConfig#host()}
+         * @return this builder
+         */
+        public Builder host(String value) {
+            host = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code port}.
+         *
+         * @param value see {@link AmqpConfig#port()}
+         * @return this builder
+         */
+        public Builder port(int value) {
+            port = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code insecure}.
+         *
+         * @param value see {@link AmqpConfig#insecure()}
+         * @return this builder
+         */
+        public Builder insecure(boolean value) {
+            insecure = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code tls.certificate}.
+         *
+         * @param value see {@link AmqpConfig#tlsCertificate()}
+         * @return this builder
+         */
+        public Builder tlsCertificate(Path value) {
+            tlsCertificate = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code tls.key}.
+         *
+         * @param value see {@link AmqpConfig#tlsKey()}
+         * @return this builder
+         */
+        public Builder tlsKey(Path value) {
+            tlsKey = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code tls.trusted}.
+         *
+         * @param value see {@link AmqpConfig#tlsTrusted()}
+         * @return this builder
+         */
+        public Builder tlsTrusted(Path value) {
+            tlsTrusted = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code tls.password.file}.
+         *
+         * @param value see {@link AmqpConfig#tlsPasswordFile()}
+         * @return this builder
+         */
+        public Builder tlsPasswordFile(Path value) {
+            tlsPasswordFile = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code tls.protocols}.
+         *
+         * @param value see {@link AmqpConfig#tlsProtocols()}
+         * @return this builder
+         */
+        public Builder tlsProtocols(String... value) {
+            tlsProtocols = List.of(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code tls.ciphers}.
+         *
+         * @param value see {@link AmqpConfig#tlsCiphers()}
+         * @return this builder
+         */
+        public Builder tlsCiphers(String... value) {
+            tlsCiphers = List.of(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code frame.size.max}.
+         *
+         * @param value see {@link AmqpConfig#frameSizeMax()}
+         * @return this builder
+         */
+        public Builder frameSizeMax(long value) {
+            frameSizeMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code message.size.max}.
+         *
+         * @param value see {@link AmqpConfig#messageSizeMax()}
+         * @return this builder
+         */
+        public Builder messageSizeMax(long value) {
+            messageSizeMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code buffer.max}.
+         *
+         * @param value see {@link AmqpConfig#bufferMax()}
+         * @return this builder
+         */
+        public Builder bufferMax(long value) {
+            bufferMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code connections.max}.
+         *
+         * @param value see {@link AmqpConfig#connectionsMax()}
+         * @return this builder
+         */
+        public Builder connectionsMax(int value) {
+            connectionsMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code handshakes.max}.
+         *
+         * @param value see {@link AmqpConfig#handshakesMax()}
+         * @return this builder
+         */
+        public Builder handshakesMax(int value) {
+            handshakesMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code sessions.max}.
+         *
+         * @param value see {@link AmqpConfig#sessionsMax()}
+         * @return this builder
+         */
+        public Builder sessionsMax(int value) {
+            sessionsMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code links.max}.
+         *
+         * @param value see {@link AmqpConfig#linksMax()}
+         * @return this builder
+         */
+        public Builder linksMax(int value) {
+            linksMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code transactions.max}.
+         *
+         * @param value see {@link AmqpConfig#transactionsMax()}
+         * @return this builder
+         */
+        public Builder transactionsMax(int value) {
+            transactionsMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code selector.length.max}.
+         *
+         * @param value see {@link AmqpConfig#selectorLengthMax()}
+         * @return this builder
+         */
+        public Builder selectorLengthMax(int value) {
+            selectorLengthMax = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code handshake.timeout}.
+         *
+         * @param value see {@link AmqpConfig#handshakeTimeout()}
+         * @return this builder
+         */
+        public Builder handshakeTimeout(Duration value) {
+            handshakeTimeout = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code idle.timeout}.
+         *
+         * @param value see {@link AmqpConfig#idleTimeout()}
+         * @return this builder
+         */
+        public Builder idleTimeout(Duration value) {
+            idleTimeout = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code transaction.timeout}.
+         *
+         * @param value see {@link AmqpConfig#transactionTimeout()}
+         * @return this builder
+         */
+        public Builder transactionTimeout(Duration value) {
+            transactionTimeout = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code lease}.
+         *
+         * @param value see {@link AmqpConfig#lease()}
+         * @return this builder
+         */
+        public Builder lease(Duration value) {
+            lease = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code redelivery.delay}.
+         *
+         * @param value see {@link AmqpConfig#redeliveryDelay()}
+         * @return this builder
+         */
+        public Builder redeliveryDelay(Duration value) {
+            redeliveryDelay = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code redelivery.delay.max}.
+         *
+         * @param value see {@link AmqpConfig#redeliveryDelayMax()}
+         * @return this builder
+         */
+        public Builder redeliveryDelayMax(Duration value) {
+            redeliveryDelayMax = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code deduplicate.by.message.id}.
+         *
+         * @param value see {@link AmqpConfig#deduplicateByMessageId()}
+         * @return this builder
+         */
+        public Builder deduplicateByMessageId(boolean value) {
+            deduplicateByMessageId = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code auto.create}.
+         *
+         * @param value see {@link AmqpConfig#autoCreate()}
+         * @return this builder
+         */
+        public Builder autoCreate(boolean value) {
+            autoCreate = value;
+            return this;
+        }
+
+        /**
+         * Sets values by the keys and in the syntax of {@code io.ngrid.amqp.cfg}. An empty value changes nothing.
+         *
+         * @param settings the values by key
+         * @return this builder
+         * @throws ConfigurationException if a key is unknown or a value is malformed
+         */
+        public Builder settings(Map<String, String> settings) {
+            settings.forEach((key, value) -> set(key.strip().toLowerCase(Locale.ROOT), ConfigValues.unquote(value)));
+            return this;
+        }
+
+        private void set(String key, String value) {
+            if (value.isEmpty()) {
+                return;
+            }
+            switch (key) {
+                case "host" -> host(value);
+                case "port" -> port(value.equalsIgnoreCase("off") ? OFF : number(key, value));
+                case "insecure" -> insecure(flag(key, value));
+                case "tls.certificate" -> tlsCertificate(path(key, value));
+                case "tls.key" -> tlsKey(path(key, value));
+                case "tls.trusted" -> tlsTrusted(path(key, value));
+                case "tls.password.file" -> tlsPasswordFile(path(key, value));
+                case "tls.protocols" -> tlsProtocols(list(value));
+                case "tls.ciphers" -> tlsCiphers(list(value));
+                case "frame.size.max" -> frameSizeMax(size(key, value));
+                case "message.size.max" -> messageSizeMax(size(key, value));
+                case "buffer.max" -> bufferMax(size(key, value));
+                case "connections.max" -> connectionsMax(number(key, value));
+                case "handshakes.max" -> handshakesMax(number(key, value));
+                case "sessions.max" -> sessionsMax(number(key, value));
+                case "links.max" -> linksMax(number(key, value));
+                case "transactions.max" -> transactionsMax(number(key, value));
+                case "selector.length.max" -> selectorLengthMax(number(key, value));
+                case "handshake.timeout" -> handshakeTimeout(duration(key, value));
+                case "idle.timeout" -> idleTimeout(duration(key, value));
+                case "transaction.timeout" -> transactionTimeout(duration(key, value));
+                case "lease" -> lease(duration(key, value));
+                case "redelivery.delay" -> redeliveryDelay(duration(key, value));
+                case "redelivery.delay.max" -> redeliveryDelayMax(duration(key, value));
+                case "deduplicate.by.message.id" -> deduplicateByMessageId(flag(key, value));
+                case "auto.create" -> autoCreate(flag(key, value));
+                default -> setRole(key, value);
+            }
+        }
+
+        private void setRole(String key, String value) {
+            Matcher role = ROLE_KEY.matcher(key);
+            if (!role.matches()) {
+                throw new ConfigurationException(Printable.value(key)
+                        + " is not a setting of the AMQP server: correct its spelling, or remove it");
+            }
+            Permission permission = Permission.valueOf(role.group(2).toUpperCase(Locale.ROOT));
+            grants.put(new Grant(role.group(1), permission), ConfigValues.patterns(value));
+        }
+
+        /**
+         * Validates the settings.
+         *
+         * @return the configuration
+         * @throws ConfigurationException if a setting is invalid; the message names the first one
+         */
+        public AmqpConfig build() {
+            return new AmqpConfig(this);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.ngrid.amqp;
+
+/**
+ * A random credential for clients inside the server's process. It works only on a loopback port without TLS, which
+ * accepts no other credentials and does not depend on the configured port.
+ *
+ * @since 1.5
+ */
+public interface LocalLogin extends AutoCloseable {
+    /**
+     * Returns the address to connect to, which stays the same until the server closes.
+     *
+     * @return an address such as {@code amqp://127.0.0.1:40123}
+     */
+    String uri();
+
+    /**
+     * Returns the user name.
+     *
+     * @return the name under which the login was issued
+     */
+    String user();
+
+    /**
+     * Returns the password.
+     *
+     * @return the password
+     */
+    String password();
+
+    /** Revokes the credential, and starts to close the connections that have used it. */
+    @Override
+    void close();
+}
