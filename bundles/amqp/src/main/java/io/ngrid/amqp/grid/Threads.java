@@ -1,0 +1,66 @@
+package io.ngrid.amqp.grid;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Creates and stops the executors that call the node. */
+public final class Threads {
+    private static final long IDLE_SECONDS = 30;
+    private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private Threads() {}
+
+    /** Returns a pool whose idle threads end. The limits on connections and links bound its queue. */
+    static ThreadPoolExecutor pool(String job, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory(job));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    /** Returns a scheduler with one thread. */
+    public static ScheduledThreadPoolExecutor timer(String job) {
+        return new ScheduledThreadPoolExecutor(1, factory(job));
+    }
+
+    private static ThreadFactory factory(String job) {
+        AtomicInteger count = new AtomicInteger();
+        return task -> {
+            Thread thread = new Thread(task, "ngrid-amqp-" + job + "-" + count.incrementAndGet());
+            thread.setDaemon(true);
+            thread.setContextClassLoader(Threads.class.getClassLoader());
+            return thread;
+        };
+    }
+
+    /**
+     * Gives the accepted tasks a second, interrupts the rest, and waits another second. A task that still waits for the
+     * cluster then ends with its {@code operation.timeout}.
+     */
+    public static void stop(ExecutorService... executors) {
+        for (ExecutorService executor : executors) {
+            executor.shutdown();
+        }
+        await(executors);
+        for (ExecutorService executor : executors) {
+            executor.shutdownNow();
+        }
+        await(executors);
+    }
+
+    private static void await(ExecutorService... executors) {
+        long deadline = System.nanoTime() + STOP_NANOS;
+        try {
+            for (ExecutorService executor : executors) {
+                executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
