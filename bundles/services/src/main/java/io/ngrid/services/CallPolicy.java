@@ -69,6 +69,7 @@ enum CallPolicy {
         RETRY.assign(
                 QueueAdmin.class,
                 "list(ElementState,long,int) get(long) delete(long) retry(long) deliverNow(long) move(long,String)");
+        RETRY.assign(QueueAdmin.class, "scan()");
         RETRY_WITHOUT_CODEC.assign(QueueAdmin.class, "pause() resume() isPaused()");
         TRANSFER.assign(queue, "drainTo(Collection) drainTo(Collection,int)");
         ON_PROXY.assign(queue, "consume(ConsumerSettings,QueueListener)");
@@ -121,7 +122,8 @@ enum CallPolicy {
         NO_RETRY.assign(map, "putAll(Map) forEach(BiConsumer) replaceAll(BiFunction)");
 
         RETRY.assign(Delivery.class, """
-                element() headers() orderingKey() priority() timeToLive() sequence() attempt() id() isHeld() acking()
+                element() headers() orderingKey() priority() timeToLive() attachment()
+                sequence() attempt() id() isHeld() acking()
                 ack() ackAsync() ackWith(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
     }

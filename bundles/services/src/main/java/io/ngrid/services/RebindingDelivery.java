@@ -116,6 +116,11 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
+    public Optional<byte[]> attachment() {
+        return received.attachment();
+    }
+
+    @Override
     public int priority() {
         return received.priority();
     }

@@ -33,6 +33,7 @@ final class RebindingTemporaryQueue implements TemporaryQueue<Object> {
     private long missed;
     private boolean lost;
     private boolean closed;
+    private boolean abandoned;
 
     /**
      * Creates an instance, which follows the nodes once it is passed to {@link CurrentNode#keep}.
@@ -97,6 +98,10 @@ final class RebindingTemporaryQueue implements TemporaryQueue<Object> {
             update();
             owner = node;
             ownership = resumed;
+            if (abandoned) {
+                resumed.abandon();
+                return;
+            }
             if (!closed) {
                 callbacks.forEach(resumed::onMissed);
                 return;
@@ -134,6 +139,22 @@ final class RebindingTemporaryQueue implements TemporaryQueue<Object> {
         Callback added = new Callback(Objects.requireNonNull(callback, "callback"));
         callbacks.add(added);
         ownership.onMissed(added);
+    }
+
+    @Override
+    public void abandon() {
+        onClose.run();
+        TemporaryQueue<?> last;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            abandoned = true;
+            last = ownership;
+        }
+        nodes.forget(this);
+        last.abandon();
     }
 
     @Override

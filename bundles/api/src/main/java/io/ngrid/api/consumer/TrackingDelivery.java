@@ -127,6 +127,11 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     }
 
     @Override
+    public Optional<byte[]> attachment() {
+        return delivery.attachment();
+    }
+
+    @Override
     public int priority() {
         return delivery.priority();
     }

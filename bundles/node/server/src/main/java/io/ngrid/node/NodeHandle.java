@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -184,6 +185,11 @@ class NodeHandle implements NGridNode {
     @Override
     public AtomicResult atomically(List<? extends AtomicPart> parts) {
         return this.parts.steps.run(null, parts);
+    }
+
+    @Override
+    public CompletableFuture<AtomicResult> atomicallyAsync(List<? extends AtomicPart> parts) {
+        return this.parts.steps.runAsync(parts);
     }
 
     @Override

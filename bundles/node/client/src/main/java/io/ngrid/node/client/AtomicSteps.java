@@ -14,7 +14,6 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
-import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
@@ -22,16 +21,19 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Combines several parts into one atomic action, and maps its result back to the parts [Q19]. */
 public final class AtomicSteps {
     private final GridClient client;
     private final long timeoutNanos;
+    private final LevelGate levelGate;
 
     public AtomicSteps(GridClient client, long timeoutNanos) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
+        this.levelGate = new LevelGate(client, timeoutNanos);
     }
 
     /**
@@ -40,15 +42,13 @@ public final class AtomicSteps {
      * @param id makes the step idempotent; may be null
      */
     public AtomicResult run(@Nullable OperationId id, List<? extends AtomicPart> parts) {
-        StepOutcomes.record(parts, null);
-        if (parts.isEmpty() || parts.size() > NGridNode.MAX_PARTS) {
-            throw new IllegalArgumentException(
-                    "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);
+        SplitParts split = prepare(parts);
+        int level = client.level();
+        if (level == GridClient.UNKNOWN && needsKnownLevel(split.action(), parts.size())) {
+            ClusterCalls.read(client, LevelGate.ANY_READ, timeoutNanos);
+            level = Math.max(FeatureLevel.FIRST, client.level());
         }
-        SplitParts split = new SplitParts(parts);
-        Payloads.checkStep(split.action());
-        split.rejectRepeatedKeys();
-        checkLevel(split.action(), parts.size());
+        checkLevel(split.action(), parts.size(), level);
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
@@ -64,16 +64,58 @@ public final class AtomicSteps {
         return result;
     }
 
-    private void checkLevel(CompositeAction.Atomically step, int parts) {
+    /** The asynchronous form of {@link #run}. */
+    public CompletableFuture<AtomicResult> runAsync(List<? extends AtomicPart> given) {
+        List<AtomicPart> parts = List.copyOf(given);
+        SplitParts split = prepare(parts);
+        CompositeAction.Atomically step = split.action();
+        boolean needsLevel = needsKnownLevel(step, parts.size());
+        Operation<GridClient.WriteResult, AtomicResult> operation = new Operation<>(
+                client,
+                step.bytes(),
+                timeoutNanos,
+                remaining -> {
+                    int level = client.level();
+                    checkLevel(step, parts.size(), needsLevel ? Math.max(FeatureLevel.FIRST, level) : level);
+                    return client.write(step, remaining);
+                },
+                response -> {
+                    AtomicResult result = split.result(Failures.expect(Result.Step.class, response));
+                    StepOutcomes.record(parts, result.status());
+                    return result;
+                },
+                client.callbacks());
+        var unused = operation.whenComplete((result, error) -> {
+            if (error instanceof RuntimeException failure) {
+                StepOutcomes.failed(parts, failure);
+            }
+        });
+        if (operation.admit()) {
+            levelGate.send(operation, needsLevel);
+        }
+        return operation;
+    }
+
+    private static SplitParts prepare(List<? extends AtomicPart> parts) {
+        StepOutcomes.record(parts, null);
+        if (parts.isEmpty() || parts.size() > NGridNode.MAX_PARTS) {
+            throw new IllegalArgumentException(
+                    "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);
+        }
+        SplitParts split = new SplitParts(parts);
+        Payloads.checkStep(split.action());
+        split.rejectRepeatedKeys();
+        return split;
+    }
+
+    /** An older leader would accept a priority as a part of the payload. */
+    private static boolean needsKnownLevel(CompositeAction.Atomically step, int parts) {
+        return parts > CompositeAction.Atomically.SMALL_STEP || step.level() >= FeatureLevel.PRIORITIES;
+    }
+
+    private void checkLevel(CompositeAction.Atomically step, int parts, int level) {
         boolean large = parts > CompositeAction.Atomically.SMALL_STEP;
         int needed = step.level();
-        int level = client.level();
-        if (level == GridClient.UNKNOWN && (large || needed >= FeatureLevel.PRIORITIES)) {
-            // An older leader would accept a priority as a part of the payload. Any read makes this node learn the
-            // level.
-            ClusterCalls.read(client, new Query.QueueSize(""), timeoutNanos);
-            level = Math.max(FeatureLevel.FIRST, client.level());
-        }
         // If the level is unknown, the write itself reports why there is no cluster.
         Failures.requireLevel(client, level, "atomic steps");
         if (large) {
@@ -123,7 +165,10 @@ public final class AtomicSteps {
             } else if (part instanceof AtomicPart.Put put) {
                 return new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
             } else if (part instanceof AtomicPart.OfferWithOptions offer) {
-                return OptionActions.offer(offer.queue(), offer.element(), offer.options());
+                QueueAction.OfferWith action = OptionActions.offer(offer.queue(), offer.element(), offer.options());
+                return offer.options().isDuplicateOmitted() && action.dedupKey() != null
+                        ? action.withDuplicateOmitted()
+                        : action;
             } else if (part instanceof AtomicPart.PutWithExpiry expiring) {
                 return OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
             } else if (part instanceof AtomicPart.Holding holding) {
@@ -140,7 +185,8 @@ public final class AtomicSteps {
             for (Action step : steps) {
                 if (step instanceof QueueAction.OfferWith offer
                         && offer.dedupKey() != null
-                        && !keys.add(List.of(offer.queue(), offer.dedupKey()))) {
+                        && !keys.add(List.of(offer.queue(), offer.dedupKey()))
+                        && !offer.duplicateOmitted()) {
                     throw new IllegalArgumentException("two parts of a step offer to "
                             + (Names.isTopic(offer.queue())
                                     ? "topic " + Names.unqualified(offer.queue())

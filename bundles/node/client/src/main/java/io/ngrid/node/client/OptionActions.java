@@ -1,41 +1,48 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.Expiry;
+import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Digests;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.ngrid.node.command.Slice;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Converts the API's options to actions. */
 public final class OptionActions {
     /** Names the options of {@link io.ngrid.spi.FeatureLevel#PRIORITIES} in the error of a lower level. */
-    public static final String PRIORITIES = "priorities and a time to live per element";
+    public static final String PRIORITIES = "attachments, omitted duplicates, priorities and a time to live per element";
 
     private OptionActions() {}
 
     public static QueueAction.OfferWith offer(String queue, byte[] payload, OfferOptions options) {
-        byte[] body = Envelope.wrap(payload, options);
-        if (body.length > Action.MAX_BYTES) {
-            throw new IllegalArgumentException("an element of " + body.length
+        Set<UUID> unmatched = options.unmatchedSelectors().isEmpty() || !Names.isTopic(queue)
+                ? Set.of()
+                : options.unmatchedSelectors().stream().map(Digests::ofSelector).collect(Collectors.toSet());
+        QueueAction.OfferWith offer = new QueueAction.OfferWith(
+                queue,
+                Slice.of(Envelope.wrap(payload, options)),
+                options.deduplicationKey().map(Digests::of).orElse(null),
+                DurationLimits.delay(options.delay()),
+                false,
+                unmatched);
+        if (offer.bytes() > Action.MAX_BYTES) {
+            throw new IllegalArgumentException("an element of " + offer.bytes()
                     + " bytes with its options: one operation is limited to " + Action.MAX_BYTES
                     + " bytes (8 MiB)");
         }
-        return new QueueAction.OfferWith(
-                queue,
-                body,
-                options.deduplicationKey().map(OptionActions::digest).orElse(null),
-                DurationLimits.delay(options.delay()));
+        return offer;
     }
 
     /** Combines offers into one action, and checks its size. */
@@ -71,18 +78,5 @@ public final class OptionActions {
     public static MapAction.PutWithExpiry put(MapAction.Put put, Expiry expiry) {
         Duration ttl = expiry.ttl();
         return new MapAction.PutWithExpiry(put, ttl == null ? 0 : DurationLimits.ttl(ttl), expiry.keepExisting());
-    }
-
-    /** The first 128 bits of the SHA-256 of the key's UTF-16 code units, which represent any string. Digests are stored, so this must not change. */
-    static UUID digest(String key) {
-        ByteBuffer units = ByteBuffer.allocate(2 * key.length());
-        units.asCharBuffer().put(key);
-        try {
-            ByteBuffer hash =
-                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(units.array()));
-            return new UUID(hash.getLong(), hash.getLong());
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK provides SHA-256", e);
-        }
     }
 }

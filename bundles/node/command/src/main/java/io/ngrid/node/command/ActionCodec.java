@@ -156,8 +156,7 @@ public final class ActionCodec {
             case PUT_WITH_TTL -> putWithTtl(in);
             case PUT_WITH_EXPIRY ->
                 new MapAction.PutWithExpiry((MapAction.Put) read(Opcode.PUT, in), in.varint(), in.bool());
-            case OFFER_WITH ->
-                new QueueAction.OfferWith(in.string(), in.slice(), in.bool() ? in.uuid() : null, in.varint());
+            case OFFER_WITH -> QueueAction.OfferWith.read(in);
             case CANCEL_ELEMENT -> new ElementAction.Cancel(in.string(), in.varint());
             case RESTORE_KEYS ->
                 new RestoreAction.AddKeys(in.string(), items(in, key -> new SavedKey(key.uuid(), key.varint())));

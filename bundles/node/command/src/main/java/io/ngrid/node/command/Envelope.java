@@ -8,20 +8,27 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordering key, priority, time to live and headers of an element, stored in front of its payload [Q25]. They therefore follow the body to disk, dead letters, snapshots and backups, and an element without them costs nothing.
+ * The ordering key, priority, time to live, headers and attachment of an element, stored in front of its payload [Q25]. They therefore follow the body to disk, dead letters, snapshots and backups, and an element without them costs nothing.
  *
- * <p>A wrapped body is a 16-byte magic number, a byte of flags, the key, priority and time to live that they announce, a count of headers, their names and values, and the payload. A payload that itself starts with the magic number is always wrapped, so that it cannot imitate headers.
+ * <p>A wrapped body is a 16-byte magic number, a byte of flags, the key, priority and time to live that they announce, a count of headers, their names and values, the attachment if it is announced, and the payload. A payload that itself starts with the magic number is always wrapped, so that it cannot imitate headers.
  *
+ * @param headers includes those that describe the attachment
  * @param ttlNanos its own time to live, or 0
  * @param payloadOffset where the payload starts in the body
  */
 public record Envelope(
-        @Nullable String orderingKey, Map<String, String> headers, int priority, long ttlNanos, int payloadOffset) {
+        @Nullable String orderingKey,
+        Map<String, String> headers,
+        int priority,
+        long ttlNanos,
+        @Nullable Slice attachment,
+        int payloadOffset) {
     /** The envelope of a body that is not wrapped. */
-    public static final Envelope NONE = new Envelope(null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, 0);
+    public static final Envelope NONE = new Envelope(null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, null, 0);
 
     /** Random bytes, except that the first cannot start UTF-8 text. */
     private static final byte[] MAGIC = HexFormat.of().parseHex("f84e9c1d6b27e3a5508fd2c47a39b60e");
@@ -29,26 +36,34 @@ public record Envelope(
     private static final int HAS_KEY = 1;
     private static final int HAS_PRIORITY = 2;
     private static final int HAS_TTL = 4;
+    private static final int HAS_ATTACHMENT = 8;
 
     /** The body of an element with the options that are stored in it. */
     public static byte[] wrap(byte[] payload, OfferOptions options) {
+        Map<String, String> headers = options.headers();
+        if (!options.attachmentHeaders().isEmpty()) {
+            headers = new LinkedHashMap<>(headers);
+            options.attachmentHeaders().forEach(headers::putIfAbsent);
+        }
         return wrap(
                 payload,
                 options.orderingKey().orElse(null),
-                options.headers(),
+                headers,
                 options.priority(),
-                options.timeToLive().map(Duration::toNanos).orElse(0L));
+                options.timeToLive().map(Duration::toNanos).orElse(0L),
+                options.attachment().orElse(null));
     }
 
     public static byte[] wrap(byte[] payload, @Nullable String orderingKey, Map<String, String> headers) {
-        return wrap(payload, orderingKey, headers, OfferOptions.DEFAULT_PRIORITY, 0);
+        return wrap(payload, orderingKey, headers, OfferOptions.DEFAULT_PRIORITY, 0, null);
     }
 
     private static byte[] wrap(
-            byte[] payload, @Nullable String orderingKey, Map<String, String> headers, int priority, long ttlNanos) {
+            byte[] payload, @Nullable String orderingKey, Map<String, String> headers, int priority, long ttlNanos, byte @Nullable [] attachment) {
         int flags = (orderingKey == null ? 0 : HAS_KEY)
                 | (priority == OfferOptions.DEFAULT_PRIORITY ? 0 : HAS_PRIORITY)
-                | (ttlNanos == 0 ? 0 : HAS_TTL);
+                | (ttlNanos == 0 ? 0 : HAS_TTL)
+                | (attachment == null ? 0 : HAS_ATTACHMENT);
         if (flags == 0 && headers.isEmpty() && !hasMagic(Slice.of(payload))) {
             return payload;
         }
@@ -68,6 +83,9 @@ public record Envelope(
                 out.string(name);
                 out.string(value);
             });
+            if (attachment != null) {
+                out.bytes(attachment);
+            }
         });
         byte[] body = Arrays.copyOf(MAGIC, MAGIC.length + fields.length + payload.length);
         System.arraycopy(fields, 0, body, MAGIC.length, fields.length);
@@ -96,7 +114,7 @@ public record Envelope(
             String orderingKey = (flags & HAS_KEY) == 0 ? null : in.string();
             int priority = (flags & HAS_PRIORITY) == 0 ? OfferOptions.DEFAULT_PRIORITY : in.u8();
             long ttlNanos = (flags & HAS_TTL) == 0 ? 0 : in.varint();
-            if (flags > (HAS_KEY | HAS_PRIORITY | HAS_TTL)
+            if (flags > (HAS_KEY | HAS_PRIORITY | HAS_TTL | HAS_ATTACHMENT)
                     || priority > OfferOptions.MAX_PRIORITY
                     || ttlNanos < 0
                     || ttlNanos > RestoreAction.MAX_NANOS) {
@@ -107,11 +125,13 @@ public record Envelope(
             for (long left = count; left > 0; left--) {
                 headers.put(in.string(), in.string());
             }
+            Slice attachment = (flags & HAS_ATTACHMENT) == 0 ? null : in.slice();
             return new Envelope(
                     orderingKey,
                     Collections.unmodifiableMap(headers),
                     priority,
                     ttlNanos,
+                    attachment,
                     body.length() - in.remaining());
         } catch (IllegalArgumentException e) {
             return NONE;
@@ -134,6 +154,24 @@ public record Envelope(
         return hasMagic(body)
                 && body.length() > MAGIC.length
                 && (body.data()[body.from() + MAGIC.length] & HAS_KEY) != 0;
+    }
+
+    /** Whether a body may have a priority or its own time to live. Cheaper than parsing it. */
+    static boolean announcesPriorityOrTtl(Slice body) {
+        return level(body) >= FeatureLevel.PRIORITIES
+                && (body.data()[body.from() + MAGIC.length] & (HAS_PRIORITY | HAS_TTL)) != 0;
+    }
+
+    /** A copy of the attachment, if any. */
+    public Optional<byte[]> copyOfAttachment() {
+        return Optional.ofNullable(attachment).map(bytes -> Arrays.copyOfRange(bytes.data(), bytes.from(), bytes.to()));
+    }
+
+    /** The same envelope without a reference to the body, which a long-lived delivery would otherwise retain. */
+    public Envelope detached() {
+        return copyOfAttachment()
+                .map(copy -> new Envelope(orderingKey, headers, priority, ttlNanos, Slice.of(copy), payloadOffset))
+                .orElse(this);
     }
 
     /** The feature level that a body needs in addition to that of its action. Does not parse it. */

@@ -1,6 +1,5 @@
 package io.ngrid.node.command;
 
-import io.ngrid.spi.FeatureLevel;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.List;
 import io.vavr.collection.Map;
@@ -65,7 +64,7 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
         long withOptions = 0;
         for (byte[] body : bodies) {
             ordered += Envelope.announcesOrderingKey(Slice.of(body)) ? 1 : 0;
-            withOptions += announcesOptions(Slice.of(body)) ? 1 : 0;
+            withOptions += Envelope.announcesPriorityOrTtl(Slice.of(body)) ? 1 : 0;
         }
         return DISK.adding(queue, Kind.ELEMENT, bodies.size())
                 .adding(queue, Kind.ORDERING_KEY, ordered)
@@ -76,11 +75,7 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
     static Footprint ofBody(String queue, Slice body) {
         return DISK.adding(queue, Kind.ELEMENT, 1)
                 .adding(queue, Kind.ORDERING_KEY, Envelope.announcesOrderingKey(body) ? 1 : 0)
-                .adding(queue, Kind.OPTIONS, announcesOptions(body) ? 1 : 0);
-    }
-
-    private static boolean announcesOptions(Slice body) {
-        return Envelope.level(body) >= FeatureLevel.PRIORITIES;
+                .adding(queue, Kind.OPTIONS, Envelope.announcesPriorityOrTtl(body) ? 1 : 0);
     }
 
     Footprint adding(String queue, Kind kind, long count) {

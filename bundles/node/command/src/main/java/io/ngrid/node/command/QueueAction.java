@@ -2,7 +2,10 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.spi.FeatureLevel;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -180,10 +183,53 @@ public sealed interface QueueAction extends Action {
      * @param element the payload, in an {@link Envelope} if it has options that are stored with it
      * @param dedupKey the digest of its deduplication key, if any [Q26]
      * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
+     * @param duplicateOmitted whether an atomic step continues without this offer if it is a duplicate [Q19]
+     * @param unmatched the {@linkplain Digests digests} of the selectors whose subscriptions a publication skips [Q36]
      */
-    record OfferWith(String queue, Slice element, @Nullable UUID dedupKey, long delayNanos) implements QueueAction {
+    record OfferWith(
+            String queue,
+            Slice element,
+            @Nullable UUID dedupKey,
+            long delayNanos,
+            boolean duplicateOmitted,
+            Set<UUID> unmatched)
+            implements QueueAction {
+        // Below feature level 10, the flags are a boolean, so older releases reject the other two as malformed.
+        private static final int HAS_KEY = 1;
+        private static final int DUPLICATE_OMITTED = 2;
+        private static final int HAS_UNMATCHED = 4;
+
+        private static final long DIGEST_BYTES = 16;
+
+        public OfferWith(String queue, Slice element, @Nullable UUID dedupKey, long delayNanos) {
+            this(queue, element, dedupKey, delayNanos, false, Set.of());
+        }
+
         public OfferWith(String queue, byte[] body, @Nullable UUID dedupKey, long delayNanos) {
             this(queue, Slice.of(body), dedupKey, delayNanos);
+        }
+
+        static OfferWith read(ByteReader in) {
+            String queue = in.string();
+            Slice element = in.slice();
+            int flags = in.u8();
+            if (flags > (HAS_KEY | DUPLICATE_OMITTED | HAS_UNMATCHED)) {
+                throw new IllegalArgumentException("an offer with the flags " + flags);
+            }
+            UUID key = (flags & HAS_KEY) == 0 ? null : in.uuid();
+            long delayNanos = in.varint();
+            Set<UUID> unmatched = Set.of();
+            if ((flags & HAS_UNMATCHED) != 0) {
+                unmatched = new LinkedHashSet<>(in.list(in.varint(), ByteReader::uuid));
+                if (unmatched.isEmpty()) {
+                    throw new IllegalArgumentException("an offer announces selectors, but has none");
+                }
+            }
+            return new OfferWith(queue, element, key, delayNanos, (flags & DUPLICATE_OMITTED) != 0, unmatched);
+        }
+
+        public OfferWith withDuplicateOmitted() {
+            return new OfferWith(queue, element, dedupKey, delayNanos, true, unmatched);
         }
 
         public byte[] body() {
@@ -192,12 +238,14 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public long bytes() {
-            return element.length();
+            return element.length() + DIGEST_BYTES * unmatched.size();
         }
 
         @Override
         public int level() {
-            return Math.max(opcode().level, Envelope.level(element));
+            return duplicateOmitted || !unmatched.isEmpty()
+                    ? FeatureLevel.TOPICS
+                    : Math.max(opcode().level, Envelope.level(element));
         }
 
         @Override
@@ -219,11 +267,17 @@ public sealed interface QueueAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.slice(element);
-            out.bool(dedupKey != null);
+            out.u8((dedupKey == null ? 0 : HAS_KEY)
+                    | (duplicateOmitted ? DUPLICATE_OMITTED : 0)
+                    | (unmatched.isEmpty() ? 0 : HAS_UNMATCHED));
             if (dedupKey != null) {
                 out.uuid(dedupKey);
             }
             out.varint(delayNanos);
+            if (!unmatched.isEmpty()) {
+                out.varint(unmatched.size());
+                unmatched.forEach(out::uuid);
+            }
         }
 
         @Override

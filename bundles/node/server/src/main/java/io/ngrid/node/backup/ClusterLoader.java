@@ -153,6 +153,9 @@ final class ClusterLoader implements ContentSink {
         if (envelope.priority() != OfferOptions.DEFAULT_PRIORITY || envelope.ttlNanos() != 0) {
             requireLevel(FeatureLevel.PRIORITIES, section + ": priorities and times to live of elements");
         }
+        if (envelope.attachment() != null) {
+            requireLevel(FeatureLevel.PRIORITIES, section + ": attachments of elements");
+        }
         if (envelope.payloadOffset() > 0) {
             requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": ordering keys and headers");
         }

@@ -62,7 +62,7 @@ final class CompositeExecution implements CompositeAction.Handler {
         failure = failure != null
                 ? failure
                 : firstFailure(
-                        steps, step -> step instanceof QueueAction.OfferWith offer && execution.isDuplicate(offer));
+                        steps, step -> step instanceof QueueAction.OfferWith offer && !offer.duplicateOmitted() && execution.isDuplicate(offer));
         failure = failure != null
                 ? failure
                 : firstFailure(
@@ -119,7 +119,10 @@ final class CompositeExecution implements CompositeAction.Handler {
         }
         Result result = step.execute(execution);
         if (result instanceof Result.Offered offered && offered.verdict() != Verdict.DONE) {
-            return new Result.Step(offered.verdict(), position);
+            boolean omitted = offered.verdict() == Verdict.DUPLICATE
+                    && step instanceof QueueAction.OfferWith offer
+                    && offer.duplicateOmitted();
+            return omitted ? null : new Result.Step(offered.verdict(), position);
         }
         if (step instanceof LockAction.Check && result.isNoOp()) {
             return new Result.Step(Verdict.LOCK_LOST, position);

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /** Finds the subscriptions that the publications of an action would reach, so that the leader can check their limits [Q36]. */
@@ -96,8 +98,9 @@ public final class FanOut {
         Map<String, String> headers = publication instanceof QueueAction.OfferWith offer
                 ? Envelope.of(offer.element()).headers()
                 : Envelope.NONE.headers();
+        Set<UUID> unmatched = publication instanceof QueueAction.OfferWith offer ? offer.unmatched() : Set.of();
         List<QueueState> matching = new ArrayList<>(subscriptions);
-        matching.removeIf(subscription -> !Publications.matches(subscription, headers));
+        matching.removeIf(subscription -> !Publications.matches(subscription, headers, unmatched));
         return matching;
     }
 }

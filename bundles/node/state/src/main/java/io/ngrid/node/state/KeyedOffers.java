@@ -58,7 +58,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
 
     /** Appends the element of a valid offer to a queue, which may be a subscription of the topic that the offer names. */
     Result add(QueueState queue, QueueAction.OfferWith action, Envelope envelope, @Nullable UUID key) {
-        QueueState withSpace = queues.withRoom(queue, 1, action.bytes());
+        QueueState withSpace = queues.withRoom(queue, 1, action.element().length());
         if (withSpace == null) {
             return FULL;
         }

@@ -3,6 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
+import io.ngrid.node.command.Digests;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.QueueAction;
@@ -13,6 +14,7 @@ import io.ngrid.node.state.queue.QueueState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +34,14 @@ public final class Publications {
         this.now = now;
     }
 
-    /** Whether a publication with the given headers enters a subscription. */
-    public static boolean matches(QueueState subscription, Map<String, String> headers) {
+    /** Whether a publication with the given headers and unmatched selectors enters a subscription. */
+    public static boolean matches(QueueState subscription, Map<String, String> headers, Set<UUID> unmatched) {
         HeaderFilter filter = subscription.settings().deliveries().filter();
-        return filter == null || filter.matches(headers);
+        if (filter == null) {
+            return true;
+        }
+        String selector = unmatched.isEmpty() ? null : filter.selector().orElse(null);
+        return selector == null ? filter.matches(headers) : !unmatched.contains(Digests.ofSelector(selector));
     }
 
     /** Publishes a valid offer that is no duplicate. */
@@ -44,9 +50,9 @@ public final class Publications {
                 new QueueAction.OfferWith(offer.queue(), offer.element(), null, offer.delayNanos());
         Result rejection = copy(
                 topic,
-                envelope.headers(),
+                subscription -> matches(subscription, envelope.headers(), offer.unmatched()),
                 1,
-                offer.bytes(),
+                shared.bytes(),
                 offer.delayNanos(),
                 subscription -> queues.keyed().add(subscription, shared, envelope, null) instanceof Result.Offered added
                         && added.verdict() == Verdict.DONE);
@@ -63,7 +69,7 @@ public final class Publications {
     Result publish(QueueState topic, PackedBodies elements, long delay) {
         Result rejection = copy(
                 topic,
-                Envelope.NONE.headers(),
+                subscription -> matches(subscription, Envelope.NONE.headers(), Set.of()),
                 elements.count(),
                 elements.bytes(),
                 delay,
@@ -94,13 +100,13 @@ public final class Publications {
     /** @param append adds the elements to a subscription, or returns false without an effect if they do not fit */
     private @Nullable Result copy(
             QueueState topic,
-            Map<String, String> headers,
+            Predicate<QueueState> matches,
             int count,
             long bytes,
             long delay,
             Predicate<QueueState> append) {
         List<QueueState> matching = execution.subscriptions(topic.settings().name());
-        matching.removeIf(subscription -> !matches(subscription, headers));
+        matching.removeIf(matches.negate());
         long total = execution.fanOut(Math.max(bytes, (long) count * MIN_COPY_BYTES) * matching.size());
         if (total > DistributedTopic.MAX_FAN_OUT_BYTES) {
             return Execution.rejected(

@@ -95,6 +95,11 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
     }
 
     @Override
+    public Optional<byte[]> attachment() {
+        return envelope.copyOfAttachment();
+    }
+
+    @Override
     public int priority() {
         return envelope.priority();
     }

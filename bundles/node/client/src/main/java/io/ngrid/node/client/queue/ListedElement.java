@@ -66,6 +66,11 @@ final class ListedElement<E> implements QueueElement<E> {
     }
 
     @Override
+    public Optional<byte[]> attachment() {
+        return Envelope.of(body).copyOfAttachment();
+    }
+
+    @Override
     public int priority() {
         return Envelope.of(body).priority();
     }

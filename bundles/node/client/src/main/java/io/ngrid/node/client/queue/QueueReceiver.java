@@ -19,6 +19,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Slice;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
@@ -234,7 +235,7 @@ final class QueueReceiver<E> {
             long sequence = received.sequences().get(i);
             DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
-            Envelope envelope = Envelope.of(response.bodies().get(i));
+            Envelope envelope = Envelope.of(response.bodies().get(i)).detached();
             String key = envelope.orderingKey();
             if (key != null && returnedKeys.contains(key)) {
                 continue; // the return of its predecessor ends its lease [Q41]
@@ -366,6 +367,7 @@ final class QueueReceiver<E> {
                         delivery.headers(),
                         delivery.priority(),
                         delivery.timeToLive().map(Duration::toNanos).orElse(0L),
+                        delivery.attachment().map(Slice::of).orElse(null),
                         0),
                 original != null ? original.handling : meter.get().delivered(System.nanoTime(), 0),
                 original != null ? original.lease : DeliveryLease.resumed(client.leaseClock(), remaining));

@@ -124,6 +124,11 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
     }
 
     @Override
+    public void abandon() {
+        release();
+    }
+
+    @Override
     public void close() {
         if (release()) {
             owner.delete(this);

@@ -32,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -249,8 +250,12 @@ public final class JsonLinesReader {
         OfferOptions options = line.has("orderingKey")
                 ? OfferOptions.NONE.withOrderingKey(line.text("orderingKey"))
                 : OfferOptions.NONE;
-        for (Map.Entry<String, String> header : line.texts("headers").entrySet()) {
-            options = options.withHeader(header.getKey(), header.getValue());
+        if (line.has("attachment")) { // a body does not record which of its headers describe the attachment
+            options = options.withAttachment(Base64.getDecoder().decode(line.text("attachment")), line.texts("headers"));
+        } else {
+            for (Map.Entry<String, String> header : line.texts("headers").entrySet()) {
+                options = options.withHeader(header.getKey(), header.getValue());
+            }
         }
         if (line.has("priority")) {
             options = options.withPriority((int) line.atMost("priority", OfferOptions.MAX_PRIORITY));

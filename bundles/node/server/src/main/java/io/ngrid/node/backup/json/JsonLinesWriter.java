@@ -131,7 +131,12 @@ public final class JsonLinesWriter implements ContentSink {
         line.put("orderingKey", envelope.orderingKey())
                 .put("headers", envelope.headers().isEmpty() ? null : envelope.headers())
                 .put("priority", envelope.priority() == OfferOptions.DEFAULT_PRIORITY ? null : envelope.priority())
-                .put("timeToLive", envelope.ttlNanos() == 0 ? null : Duration.ofNanos(envelope.ttlNanos()));
+                .put("timeToLive", envelope.ttlNanos() == 0 ? null : Duration.ofNanos(envelope.ttlNanos()))
+                .put(
+                        "attachment",
+                        envelope.copyOfAttachment()
+                                .map(Base64.getEncoder()::encodeToString)
+                                .orElse(null));
         if (letter != null) {
             line.put("deadLetterOf", name)
                     .put("reason", letter.reason())

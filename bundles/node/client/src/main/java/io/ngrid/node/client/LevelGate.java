@@ -1,0 +1,64 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.node.command.Query;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** Holds back asynchronous operations, in order, from the first that needs the feature level until this node knows it. Thread-safe. */
+final class LevelGate {
+    /** Any read makes this node learn the level. */
+    static final Query ANY_READ = new Query.QueueSize("");
+
+    private final GridClient client;
+    private final long timeoutNanos;
+
+    // Guarded by this. An operation is removed only after it is sent, so that no later one overtakes it.
+    private final Queue<Operation<?, ?>> waiting = new ArrayDeque<>();
+
+    LevelGate(GridClient client, long timeoutNanos) {
+        this.client = client;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    void send(Operation<?, ?> operation, boolean needsLevel) {
+        boolean open;
+        boolean first;
+        synchronized (this) {
+            first = waiting.isEmpty();
+            open = first && !(needsLevel && client.level() == GridClient.UNKNOWN);
+            if (!open) {
+                waiting.add(operation);
+            }
+        }
+        if (open) {
+            operation.send(null);
+        } else if (first) {
+            var unused = client.read(ANY_READ, timeoutNanos).whenComplete((answer, error) -> release(error));
+        }
+    }
+
+    private void release(@Nullable Throwable error) {
+        for (Operation<?, ?> next = first(); next != null; next = afterFirst()) {
+            if (error == null) {
+                next.send(null);
+            } else {
+                next.fail(
+                        error instanceof NotExecutedException
+                                ? error
+                                : new NotExecutedException(
+                                        "not executed: this node could not read the cluster's feature level", error));
+            }
+        }
+    }
+
+    private synchronized @Nullable Operation<?, ?> first() {
+        return waiting.peek();
+    }
+
+    private synchronized @Nullable Operation<?, ?> afterFirst() {
+        waiting.remove();
+        return waiting.peek();
+    }
+}
