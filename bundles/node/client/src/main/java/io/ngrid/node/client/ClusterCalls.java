@@ -232,6 +232,20 @@ public final class ClusterCalls {
         return start(writeOperation(client, action, timeoutNanos, mapping, null));
     }
 
+    /** A read that needs a feature level, and completes like {@link #writeInternal}. */
+    public CompletableFuture<ReadResult> readInternal(Query query, int level, String feature) {
+        return start(new Operation<ReadResult, ReadResult>(
+                client,
+                query.bytes(),
+                timeoutNanos,
+                remaining -> {
+                    Failures.requireLevel(client, client.level(), level, feature);
+                    return client.read(query, remaining);
+                },
+                Function.identity(),
+                null));
+    }
+
     /** An internal write that does not create its queue or map first. */
     public static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
             GridClient client, Action action, long nanos, Function<WriteResult, T> mapping) {

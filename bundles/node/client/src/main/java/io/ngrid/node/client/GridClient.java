@@ -87,6 +87,9 @@ public interface GridClient {
     @Nullable
     GridState state();
 
+    /** Reports changes of {@link #state}. Always returns the same object. */
+    StateWatch stateWatch();
+
     /** The clock on which this node times the leases of deliveries. Always returns the same object. */
     LongSupplier leaseClock();
 

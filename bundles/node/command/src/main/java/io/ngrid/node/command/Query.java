@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.api.ElementState;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A read of the replicated state. The response is an {@link Answer}. */
@@ -12,7 +13,7 @@ public sealed interface Query {
 
     /** Whether the answer contains ages or remaining times, and so depends on when it is evaluated. */
     default boolean isTimeDependent() {
-        return this instanceof Deliveries || this instanceof DeadLetters || this instanceof Listing;
+        return this instanceof Deliveries || this instanceof DeadLetters || this instanceof Listing || this instanceof Chosen;
     }
 
     /** A read of one queue. */
@@ -66,6 +67,18 @@ public sealed interface Query {
      * @param state null for the one element with this sequence, in any state
      */
     record Listing(String queue, @Nullable ElementState state, long sequence, int max) implements OnQueue {}
+
+    /**
+     * Those of the given elements that could be leased now, in the same order, as an {@link Answer.Listing} [Q42]. Requires feature level 10.
+     *
+     * @param created the creation index of the queue to which the sequences belong
+     */
+    record Chosen(String queue, long created, List<Long> sequences) implements OnQueue {
+        @Override
+        public long bytes() {
+            return (long) Long.BYTES * sequences.size();
+        }
+    }
 
     /** The value of a key, as an {@link Answer.Value}. */
     record Get(String map, byte[] key) implements OnMap {

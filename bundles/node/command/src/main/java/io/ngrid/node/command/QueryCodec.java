@@ -17,6 +17,7 @@ public final class QueryCodec {
     private static final int PAUSED = 11;
     private static final int DRAINABLE = 12;
     private static final int BROWSE_AFTER = 13;
+    private static final int CHOSEN = 14;
 
     private QueryCodec() {}
 
@@ -40,6 +41,12 @@ public final class QueryCodec {
             out.varint(browse.priority());
             out.varint(browse.sequence());
             out.varint(browse.max());
+        } else if (query instanceof Query.Chosen chosen) {
+            out.u8(CHOSEN);
+            out.string(chosen.queue());
+            out.varint(chosen.created());
+            out.varint(chosen.sequences().size());
+            chosen.sequences().forEach(out::varint);
         } else if (query instanceof Query.QueueInfo info) {
             out.u8(QUEUE_INFO);
             out.string(info.queue());
@@ -96,6 +103,7 @@ public final class QueryCodec {
             case BROWSE -> new Query.Browse(in.string(), in.varint(), in.integer());
             case BROWSE_FROM -> new Query.BrowseFrom(in.string(), in.varint(), in.integer());
             case BROWSE_AFTER -> new Query.BrowseAfter(in.string(), in.integer(), in.varint(), in.integer());
+            case CHOSEN -> new Query.Chosen(in.string(), in.varint(), in.list(in.varint(), ByteReader::varint));
             case QUEUE_INFO -> new Query.QueueInfo(in.string());
             case GET -> new Query.Get(in.string(), in.bytes());
             case MAP_SIZE -> new Query.MapSize(in.string());

@@ -5,6 +5,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.EventLoopClient;
@@ -134,6 +135,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         }
         loop.stop();
         node.published.watch.close();
+        node.published.stateWatch.close();
         callback.stop();
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -294,6 +296,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     @Override
     public @Nullable GridState state() {
         return node.published.state();
+    }
+
+    @Override
+    public StateWatch stateWatch() {
+        return node.published.stateWatch;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
@@ -32,6 +33,7 @@ final class PublishedState {
     }
 
     final MapWatch watch;
+    final StateWatch stateWatch;
     private final Runnable notifyListeners;
     private volatile @Nullable GridState state;
     private volatile int level = GridClient.UNKNOWN;
@@ -50,6 +52,7 @@ final class PublishedState {
 
     PublishedState(NodeId node, Runnable notifyListeners) {
         this.watch = new MapWatch(node);
+        this.stateWatch = new StateWatch(node);
         this.notifyListeners = notifyListeners;
     }
 
@@ -79,6 +82,7 @@ final class PublishedState {
         if (wasAbsent) {
             trust(Distrust.RELEASED);
         }
+        stateWatch.signal();
         return true;
     }
 

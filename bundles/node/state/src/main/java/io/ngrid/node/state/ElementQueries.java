@@ -49,6 +49,21 @@ final class ElementQueries {
         };
     }
 
+    static Answer.Listing chosen(GridState state, QueueState queue, Query.Chosen query) {
+        List<Long> sequences = queue.isBlocked() || queue.created() != query.created()
+                ? List.of()
+                : query.sequences().stream()
+                        .limit(QueueAdmin.MAX_PAGE)
+                        .filter(queue::isReady)
+                        .toList();
+        return new Answer.Listing(
+                queue.created(),
+                queue.unexpired(sequences, state.time()).stream()
+                        .map(sequence -> item(state, queue, sequence, ElementState.READY))
+                        .toList(),
+                Answer.Listing.END);
+    }
+
     private static Answer.Listing ready(GridState state, QueueState queue, long from, int max) {
         List<Long> sequences = queue.readyFrom(from, max + 1L);
         return new Answer.Listing(

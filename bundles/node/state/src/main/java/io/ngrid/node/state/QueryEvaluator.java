@@ -71,6 +71,8 @@ final class QueryEvaluator {
             return listing.max() < 1
                     ? invalid("at most " + listing.max() + " elements")
                     : ElementQueries.list(state, queue, listing);
+        } else if (query instanceof Query.Chosen chosen) {
+            return ElementQueries.chosen(state, queue, chosen);
         } else if (query instanceof Query.Paused) {
             return new Answer.Count(queue.isPaused() ? 1 : 0);
         } else if (query instanceof Query.Deliveries) {

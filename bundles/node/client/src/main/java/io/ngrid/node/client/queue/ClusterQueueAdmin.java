@@ -6,6 +6,7 @@ import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueElement;
+import io.ngrid.api.QueueScan;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
@@ -44,6 +45,11 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
     @Override
     public Optional<QueueElement<E>> get(long sequence) {
         return elements(read(null, sequence, 1)).stream().findFirst();
+    }
+
+    @Override
+    public QueueScan<E> scan() {
+        return new ClusterScan<>(queue, client, calls, this::elements);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.LoggedWarnings;
+import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.lock.LeaseClock;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
@@ -43,6 +44,11 @@ public final class EventLoopClient implements GridClient {
         /** See {@link GridClient#state}. */
         @Nullable
         GridState state();
+
+        /** See {@link GridClient#stateWatch}. */
+        default StateWatch stateWatch() {
+            throw new UnsupportedOperationException("this inbox does not report changes of its state");
+        }
 
         /** See {@link GridClient#level}. */
         default int level() {
@@ -184,6 +190,11 @@ public final class EventLoopClient implements GridClient {
     @Override
     public @Nullable GridState state() {
         return inbox.state();
+    }
+
+    @Override
+    public StateWatch stateWatch() {
+        return inbox.stateWatch();
     }
 
     @Override

@@ -407,6 +407,13 @@ public final class QueueState {
         return Math.min(unrankedFrom(sequence), options().rankedFrom(sequence));
     }
 
+    /** The same as {@link #readyFrom(long)}, among the elements of one priority. */
+    public long readyWithPriority(int priority, long sequence) {
+        return priority == OfferOptions.DEFAULT_PRIORITY
+                ? unrankedFrom(sequence)
+                : options().byPriority().get(priority).ceiling(sequence);
+    }
+
     public boolean isReady(long sequence) {
         return sequence < tail && (unrankedFrom(sequence) == sequence || isRanked(sequence));
     }

@@ -1,0 +1,77 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeId;
+import io.ngrid.spi.callback.TaskTimer;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Lets calls wait for changes of the state that this node has applied [Q42]. They all examine it on one thread, which exists only while there
+ * are such calls, so the event loop only signals. Thread-safe.
+ */
+public final class StateWatch {
+    /** A call that waits. */
+    public interface Watcher {
+        /** The state may have changed. Runs on the thread of the watch; one run can stand for many changes. */
+        void check();
+
+        /** The node has closed. Must not block or run application code. */
+        void fail(Throwable error);
+    }
+
+    private final TaskTimer timer;
+    private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean signalled = new AtomicBoolean();
+
+    public StateWatch(NodeId node) {
+        timer = new TaskTimer("ngrid-" + node + "-scans");
+    }
+
+    /** Adds a watcher, and checks it soon. */
+    public void add(Watcher watcher) {
+        watchers.add(watcher);
+        if (timer.isClosed()) {
+            close();
+        } else {
+            schedule(0, watcher::check);
+        }
+    }
+
+    public void remove(Watcher watcher) {
+        watchers.remove(watcher);
+    }
+
+    /** Runs a task on the thread of the watch, unless it is closed. */
+    public TaskTimer.Task schedule(long delayNanos, Runnable task) {
+        return timer.schedule(delayNanos, task);
+    }
+
+    /** Reports that a new state is published, in constant time. */
+    public void signal() {
+        if (!watchers.isEmpty() && signalled.compareAndSet(false, true)) {
+            try {
+                schedule(0, this::checkAll);
+            } catch (Error e) { // or no later signal would be passed on [D5]
+                signalled.set(false);
+                throw e;
+            }
+        }
+    }
+
+    private void checkAll() {
+        signalled.set(false);
+        watchers.forEach(Watcher::check);
+    }
+
+    /** Fails all current and future watchers. */
+    public void close() {
+        timer.shutdown();
+        for (Watcher watcher : watchers) {
+            if (watchers.remove(watcher)) {
+                watcher.fail(new NodeClosedException("not executed: the node is closed"));
+            }
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.QueueAdmin;
+import io.ngrid.api.QueueElement;
+import io.ngrid.api.QueueScan;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.StateWatch;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.ScanCursor;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.callback.TaskTimer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds candidates in the state of this node, and reads from the leader those that are still ready [Q42]. */
+final class ClusterScan<E> implements QueueScan<E> {
+    private static final long MAX_WAIT_NANOS = Long.MAX_VALUE / 4;
+
+    private final String queue;
+    private final GridClient client;
+    private final StateWatch watch;
+    private final ClusterCalls calls;
+    private final Function<GridClient.ReadResult, List<QueueElement<E>>> elements;
+
+    // Guarded by this.
+    private List<Long> newlySkipped = new ArrayList<>();
+
+    // Only on the thread of the watch.
+    private final ScanCursor cursor = new ScanCursor();
+
+    /** The index of the latest read. An older state would yield candidates that the leader has already refused. */
+    private long readIndex;
+
+    ClusterScan(
+            String queue,
+            GridClient client,
+            ClusterCalls calls,
+            Function<GridClient.ReadResult, List<QueueElement<E>>> elements) {
+        this.queue = queue;
+        this.client = client;
+        this.watch = client.stateWatch();
+        this.calls = calls;
+        this.elements = elements;
+    }
+
+    @Override
+    public CompletableFuture<List<QueueElement<E>>> nextAsync(int max, Duration wait) {
+        if (max < 1 || max > QueueAdmin.MAX_PAGE) {
+            throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + QueueAdmin.MAX_PAGE);
+        }
+        return new Call(max, Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(wait), MAX_WAIT_NANOS))).start();
+    }
+
+    @Override
+    public synchronized void skip(long sequence) {
+        newlySkipped.add(sequence);
+    }
+
+    private synchronized List<Long> takeSkipped() {
+        List<Long> taken = newlySkipped;
+        newlySkipped = new ArrayList<>();
+        return taken;
+    }
+
+    @Override
+    public String toString() {
+        return "QueueScan[" + queue + "]";
+    }
+
+    /** One call. It reads at least once, so that it sees every write that was acknowledged before it. */
+    private final class Call implements StateWatch.Watcher {
+        private final CompletableFuture<List<QueueElement<E>>> future = new CompletableFuture<>();
+        private final Executor callbacks = calls.callbackExecutor();
+        private final int max;
+        private final long deadline;
+
+        // Only on the thread of the watch.
+        private boolean hasRead;
+        private boolean busy;
+        private @Nullable QueueState examined;
+
+        Call(int max, long waitNanos) {
+            this.max = max;
+            this.deadline = System.nanoTime() + waitNanos;
+        }
+
+        CompletableFuture<List<QueueElement<E>>> start() {
+            long waitNanos = deadline - System.nanoTime();
+            TaskTimer.Task due = watch.schedule(waitNanos, this::check);
+            TaskTimer.Task overdue = watch.schedule(waitNanos + calls.timeoutNanos(), this::check);
+            watch.add(this);
+            var unused = future.whenComplete((result, error) -> {
+                watch.remove(this);
+                due.cancel();
+                overdue.cancel();
+            });
+            return future;
+        }
+
+        @Override
+        public void check() {
+            try {
+                if (!busy && !future.isDone()) {
+                    advance();
+                }
+            } catch (RuntimeException | Error e) { // or the caller would wait forever
+                fail(e);
+            }
+        }
+
+        @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than a needless search
+        private void advance() {
+            GridState state = client.state();
+            long lateNanos = System.nanoTime() - deadline;
+            if (hasRead && lateNanos >= calls.timeoutNanos()) {
+                complete(List.of()); // this node lags, or other consumers take every candidate first
+            } else if (state != null && state.appliedIndex() >= readIndex) {
+                QueueState current = state.queue(queue);
+                List<Long> candidates = current == null || current == examined
+                        ? List.of()
+                        : cursor.next(state, current, takeSkipped(), max);
+                boolean deleted = current == null && examined != null;
+                examined = current;
+                if (!candidates.isEmpty() || !hasRead || deleted) {
+                    read(current == null ? 0 : current.created(), candidates);
+                } else if (lateNanos >= 0) {
+                    complete(List.of());
+                }
+            } else if (!hasRead) {
+                read(0, List.of());
+            }
+        }
+
+        private void read(long created, List<Long> candidates) {
+            busy = true;
+            var unused = calls.readInternal(
+                            new Query.Chosen(queue, created, candidates), FeatureLevel.CHOSEN_RECEIVES, "scans")
+                    .whenComplete((result, error) -> {
+                        if (error != null) {
+                            fail(error instanceof CompletionException && error.getCause() != null ? error.getCause() : error);
+                        } else {
+                            watch.schedule(0, () -> onRead(result));
+                        }
+                    });
+        }
+
+        private void onRead(GridClient.ReadResult result) {
+            try {
+                List<QueueElement<E>> found = elements.apply(result);
+                readIndex = Math.max(readIndex, result.index());
+                hasRead = true;
+                if (found.isEmpty()) {
+                    busy = false;
+                    check();
+                } else {
+                    complete(found);
+                }
+            } catch (RuntimeException | Error e) {
+                fail(e);
+            }
+        }
+
+        private void complete(List<QueueElement<E>> found) {
+            busy = true;
+            callbacks.execute(() -> future.complete(found));
+        }
+
+        @Override
+        public void fail(Throwable error) {
+            watch.remove(this);
+            callbacks.execute(() -> future.completeExceptionally(error));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.ngrid.node.state;
+
+import io.ngrid.api.OfferOptions;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.RecordedElement;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The elements that one scan of a queue has skipped [Q42]. They are kept as ranges for each priority, which also span the sequences in between
+ * that can never become ready. A search therefore takes one step per range, however many elements were skipped. Not thread-safe.
+ */
+public final class ScanCursor {
+    private static final long NONE = Long.MAX_VALUE;
+
+    /** For each priority, the exclusive end of each range by its first sequence. */
+    private final List<TreeMap<Long, Long>> skipped = Stream.generate(TreeMap<Long, Long>::new)
+            .limit(OfferOptions.MAX_PRIORITY + 1L)
+            .toList();
+
+    private long created = -1;
+    private boolean bySequence;
+
+    /**
+     * Finds the first elements that could be leased and are not skipped, in delivery order.
+     *
+     * @param state not older than in the previous call
+     * @param newlySkipped the elements that were skipped since that call
+     */
+    public List<Long> next(GridState state, QueueState queue, List<Long> newlySkipped, int max) {
+        boolean sameQueue = created == queue.created();
+        boolean ignoresPriorities = queue.isStrict() || queue.origin() != null;
+        if (!sameQueue || bySequence != ignoresPriorities) {
+            skipped.forEach(Map::clear);
+            created = queue.created();
+            bySequence = ignoresPriorities;
+        }
+        if (sameQueue) {
+            newlySkipped.forEach(sequence -> skip(queue, sequence));
+        }
+        List<Long> found = new ArrayList<>();
+        for (int priority = highestPriority(); priority >= 0 && !queue.isBlocked(); priority--) {
+            collect(state, queue, priority, max, found);
+        }
+        return found;
+    }
+
+    /** The number of ranges, which determines the memory and the cost of a search. */
+    int ranges() {
+        return skipped.stream().mapToInt(Map::size).sum();
+    }
+
+    private int highestPriority() {
+        return bySequence ? 0 : OfferOptions.MAX_PRIORITY;
+    }
+
+    private long readyFrom(QueueState queue, int priority, long sequence) {
+        return bySequence ? queue.readyFrom(sequence) : queue.readyWithPriority(priority, sequence);
+    }
+
+    private void skip(QueueState queue, long sequence) {
+        for (int priority = highestPriority(); priority >= 0; priority--) {
+            if (readyFrom(queue, priority, sequence) == sequence) {
+                Map.Entry<Long, Long> range = skipped.get(priority).floorEntry(sequence);
+                if (range == null || range.getValue() <= sequence) {
+                    skipped.get(priority).put(sequence, sequence + 1);
+                }
+                return;
+            }
+        }
+    }
+
+    /** Also joins the ranges that it passes, and forgets those without a ready element. */
+    private void collect(GridState state, QueueState queue, int priority, int max, List<Long> found) {
+        TreeMap<Long, Long> ranges = skipped.get(priority);
+        long previous = NONE; // the start of the range that ends at from
+        long from = 0;
+        while (found.size() < max) {
+            long next = readyFrom(queue, priority, from);
+            Map.Entry<Long, Long> range = ranges.floorEntry(next);
+            if (range == null || range.getValue() <= next) {
+                ranges.subMap(from, next).clear();
+                if (next == NONE) {
+                    return;
+                }
+                found.add(next);
+                previous = NONE;
+                from = next + 1;
+            } else if (queue.isStrict()) {
+                return;
+            } else {
+                long start = range.getKey();
+                ranges.subMap(from, start).clear();
+                if (previous != NONE && !canReturn(state, queue, from, start)) {
+                    ranges.remove(start);
+                    ranges.put(previous, range.getValue());
+                } else {
+                    previous = start;
+                }
+                from = range.getValue();
+            }
+        }
+    }
+
+    /** Whether an element in a range is held, or can arrive with its sequence from the dead-letter queue or its source. */
+    private static boolean canReturn(GridState state, QueueState queue, long from, long end) {
+        if (from == end) {
+            return false;
+        }
+        String partner = queue.origin() != null ? queue.origin() : queue.deadLetters();
+        if (partner != null && Objects.requireNonNull(state.queue(partner)).elementFrom(from) < end) {
+            return true;
+        }
+        for (Iterator<RecordedElement> records = queue.recordsFrom(from); records.hasNext(); ) {
+            RecordedElement next = records.next();
+            if (next.sequence() >= end || next.record().status() != DeliveryRecord.Status.READY) {
+                return next.sequence() < end;
+            }
+        }
+        return false;
+    }
+}
