@@ -264,4 +264,15 @@ public interface Delivery<E> {
     default Optional<byte[]> attachment() {
         return Optional.empty();
     }
+
+    /**
+     * Returns the same delivery without its element, headers and attachment, for a consumer that holds many deliveries after it has passed
+     * their content on. It shares the lease with this object, and its {@link #element} throws an {@link IllegalStateException}.
+     *
+     * @return the smaller delivery; this object if it cannot drop its content, as in a {@link QueueListener}
+     * @since 1.5
+     */
+    default Delivery<E> withoutContent() {
+        return this;
+    }
 }

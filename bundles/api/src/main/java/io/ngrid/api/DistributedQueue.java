@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
@@ -501,6 +502,21 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @since 1.5
      */
     default CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
+        throw new UnsupportedOperationException("receiveAsync");
+    }
+
+    /**
+     * Like {@link #receiveAsync(int, Duration, Duration)}, but the caller can end the wait and still get what was leased meanwhile.
+     *
+     * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
+     * @param wait the maximum time to wait for the first element
+     * @param lease the lease duration
+     * @param stop ends the wait when it completes in any way. It refers to the call until then, so use one for each call
+     * @return a future of the deliveries; after a stop, it can be empty although the queue has ready elements
+     * @since 1.5
+     */
+    default CompletableFuture<List<Delivery<E>>> receiveAsync(
+            int max, Duration wait, Duration lease, CompletionStage<?> stop) {
         throw new UnsupportedOperationException("receiveAsync");
     }
 

@@ -309,6 +309,39 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
+     * Returns the settings of one queue, as far as this node knows. Does not block.
+     *
+     * @param name the name of a queue, which may be temporary, or the {@linkplain Names#ofTopic qualified name} of a topic
+     * @return the settings; empty if this node does not know the queue
+     * @since 1.5
+     */
+    default Optional<QueueSettings> queueSettings(String name) {
+        throw new UnsupportedOperationException("queueSettings");
+    }
+
+    /**
+     * Blocks until this node has applied every write that was acknowledged before the call. Methods that answer locally, such as
+     * {@link #queueSettings}, then reflect those writes.
+     *
+     * @throws OverloadedException if this node does not catch up within {@code operation.timeout}
+     * @throws NotExecutedException if the cluster is unavailable
+     * @since 1.5
+     */
+    default void catchUp() {
+        throw new UnsupportedOperationException("catchUp");
+    }
+
+    /**
+     * Returns the feature level of the cluster, as far as this node knows. Does not block.
+     *
+     * @return the level; 0 while it is unknown
+     * @since 1.5
+     */
+    default int featureLevel() {
+        throw new UnsupportedOperationException("featureLevel");
+    }
+
+    /**
      * Creates a temporary queue. It rejects offers beyond {@link TemporaryQueue#DEFAULT_CAPACITY_BYTES}.
      *
      * @param codec the codec for the elements

@@ -6,6 +6,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.QueueAdmin;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ enum CallPolicy {
     RETRY_WITHOUT_CODEC,
     /** Retried within the timeout in the last parameter: a duration, or a number followed by a time unit. */
     TIMED,
-    /** Retried within the timeout in the second-to-last parameter, which precedes a lease. */
+    /** Retried within the timeout in the first duration, which precedes a lease. */
     TIMED_WITH_LEASE,
     /** Never retried, because the call may have been partly executed or may have passed elements to the caller. */
     NO_RETRY,
@@ -74,7 +75,7 @@ enum CallPolicy {
         TRANSFER.assign(queue, "drainTo(Collection) drainTo(Collection,int)");
         ON_PROXY.assign(queue, "consume(ConsumerSettings,QueueListener)");
         TIMED.assign(queue, "offer(Object,OfferOptions,Duration)");
-        TIMED_WITH_LEASE.assign(queue, "receiveAsync(int,Duration,Duration)");
+        TIMED_WITH_LEASE.assign(queue, "receiveAsync(int,Duration,Duration) receiveAsync(int,Duration,Duration,CompletionStage)");
         RETRY.assign(queue, """
                 offerAll(List,Function) receiveChosenAsync(List,Duration)
                 receiveFollowingAsync(Collection,int,Duration)""");
@@ -123,7 +124,7 @@ enum CallPolicy {
 
         RETRY.assign(Delivery.class, """
                 element() headers() orderingKey() priority() timeToLive() attachment()
-                sequence() attempt() id() isHeld() acking()
+                sequence() attempt() id() isHeld() acking() withoutContent()
                 ack() ackAsync() ackWith(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
     }
@@ -151,7 +152,7 @@ enum CallPolicy {
 
     /** Returns the index of the duration or time unit. Requires {@link #hasTimeoutParameter}. */
     int timeoutIndex(Method method) {
-        return method.getParameterCount() - (this == TIMED_WITH_LEASE ? 2 : 1);
+        return this == TIMED_WITH_LEASE ? List.of(method.getParameterTypes()).indexOf(Duration.class) : method.getParameterCount() - 1;
     }
 
     /** Assigns this policy to the methods with the given signatures, which are separated by whitespace. */

@@ -96,6 +96,12 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
+    public Delivery<E> withoutContent() {
+        Binding<E> last = binding;
+        return new RebindingDelivery<>(last.delivery().withoutContent(), last.node(), queue, nodes);
+    }
+
+    @Override
     public long sequence() {
         return received.sequence();
     }

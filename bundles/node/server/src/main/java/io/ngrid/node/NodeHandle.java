@@ -22,6 +22,7 @@ import io.ngrid.api.SingletonRegistration;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.client.Application;
+import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.lock.LockScope;
 import io.ngrid.node.client.map.ClusterMap;
 import io.ngrid.node.client.map.MapWatch;
@@ -33,6 +34,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.view.NodeStatus;
@@ -185,6 +187,22 @@ class NodeHandle implements NGridNode {
     @Override
     public AtomicResult atomically(List<? extends AtomicPart> parts) {
         return this.parts.steps.run(null, parts);
+    }
+
+    @Override
+    public Optional<QueueSettings> queueSettings(String name) {
+        return Optional.ofNullable(parts.engine.state()).map(state -> state.queue(name)).map(QueueState::settings);
+    }
+
+    @Override
+    public void catchUp() {
+        long index = ClusterCalls.read(parts.client, new Query.QueueSize(""), parts.timeoutNanos).index();
+        parts.engine.stateWatch().awaitApplied(parts.engine::state, index, parts.timeoutNanos);
+    }
+
+    @Override
+    public int featureLevel() {
+        return Math.max(0, parts.engine.level());
     }
 
     @Override

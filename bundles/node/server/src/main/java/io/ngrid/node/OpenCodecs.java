@@ -4,6 +4,7 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Names;
 import io.ngrid.node.backup.json.ObjectRenderer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,10 @@ final class OpenCodecs {
     Optional<String> describe(String kind, String name, String codecName, byte[] body) {
         for (Codec<?> codec : candidates(key(kind, name))) {
             try {
-                String json = codec.name().equals(codecName)
-                        ? ObjectRenderer.of(codec.decode(body.clone()), MAX_LENGTH)
-                        : null;
+                Object decoded = codec.name().equals(codecName) ? codec.decode(body.clone()) : null;
+                // A gateway opens queues with a codec that has their name, but passes the bytes through.
+                boolean unreadable = decoded == null || (decoded instanceof byte[] bytes && Arrays.equals(bytes, body));
+                String json = unreadable ? null : ObjectRenderer.of(decoded, MAX_LENGTH);
                 if (json != null) {
                     return Optional.of(json);
                 }

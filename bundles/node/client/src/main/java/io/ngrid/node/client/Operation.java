@@ -181,7 +181,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     }
 
     /** See {@link GridClient#withdraw}. */
-    void withdraw() {
+    public void withdraw() {
         CompletableFuture<R> call;
         synchronized (this) {
             withdrawn = true;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** Converts the API's options to actions. */
 public final class OptionActions {
     /** Names the options of {@link io.ngrid.spi.FeatureLevel#PRIORITIES} in the error of a lower level. */
-    public static final String PRIORITIES = "attachments, omitted duplicates, priorities and a time to live per element";
+    public static final String PRIORITIES = "priorities, a time to live per element, attachments and omitted duplicates";
 
     private OptionActions() {}
 

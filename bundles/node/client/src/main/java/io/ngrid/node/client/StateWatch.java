@@ -2,10 +2,16 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.OverloadedException;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.TaskTimer;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets calls wait for changes of the state that this node has applied [Q42]. They all examine it on one thread, which exists only while there
@@ -46,6 +52,42 @@ public final class StateWatch {
     /** Runs a task on the thread of the watch, unless it is closed. */
     public TaskTimer.Task schedule(long delayNanos, Runnable task) {
         return timer.schedule(delayNanos, task);
+    }
+
+    /** Blocks until the published state includes an entry, ignoring interrupts. */
+    public void awaitApplied(Supplier<@Nullable GridState> published, long index, long timeoutNanos) {
+        CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        Watcher watcher = new Watcher() {
+            @Override
+            public void check() {
+                GridState state = published.get();
+                if (state != null && state.appliedIndex() >= index) {
+                    applied.complete(true);
+                }
+            }
+
+            @Override
+            public void fail(Throwable error) {
+                applied.completeExceptionally(error);
+            }
+        };
+        watcher.check();
+        if (applied.isDone()) {
+            return;
+        }
+        TaskTimer.Task timeout = schedule(
+                timeoutNanos,
+                () -> watcher.fail(new OverloadedException(
+                        "not executed: this node lags behind the leader by more than operation.timeout")));
+        try {
+            add(watcher);
+            applied.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            remove(watcher);
+            timeout.cancel();
+        }
     }
 
     /** Reports that a new state is published, in constant time. */

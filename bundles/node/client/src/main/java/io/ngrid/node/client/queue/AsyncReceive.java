@@ -8,6 +8,7 @@ import io.ngrid.node.client.Operation;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Result;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,6 +30,8 @@ final class AsyncReceive<E> {
 
     /** Holds the latest request until it is withdrawn. */
     private volatile AtomicReference<@Nullable Operation<?, ?>> latest = new AtomicReference<>();
+
+    private volatile boolean stopped;
 
     /** @param feature names the call in the error if the feature level is too low */
     AsyncReceive(
@@ -56,8 +59,17 @@ final class AsyncReceive<E> {
         return future;
     }
 
+    /** Ends the wait. Unlike a cancellation, it keeps the result of a request that may have been executed. */
+    void stop() {
+        stopped = true;
+        Operation<?, ?> request = latest.get();
+        if (request != null) {
+            request.withdraw();
+        }
+    }
+
     private long remainingNanos() {
-        return deadline - System.nanoTime();
+        return stopped ? 0 : deadline - System.nanoTime();
     }
 
     /** Waits at most {@code operation.timeout} per request, so that an outage fails the future. */
@@ -78,8 +90,12 @@ final class AsyncReceive<E> {
         request.set(started);
         if (future.isDone()) {
             withdraw();
+        } else if (stopped && waitNanos > 0) {
+            started.withdraw();
         }
-        var unused = started.exceptionally(future::completeExceptionally);
+        var unused = started.exceptionally(error -> stopped && error instanceof CancellationException
+                ? future.complete(List.of())
+                : future.completeExceptionally(error));
     }
 
     private void withdraw() {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,12 +42,14 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
     private final long timeoutNanos;
     private final DeliveryRef id;
     private final int attempt;
-    private final E element;
     private final Envelope envelope;
 
     // Shared with the copies that QueueReceiver.resume makes.
     final ConsumerMeter.Handling handling;
     final DeliveryLease lease;
+
+    /** Null after {@link #withoutContent}. */
+    final @Nullable E element;
 
     private volatile boolean ofWorker;
 
@@ -55,7 +58,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
             long timeoutNanos,
             DeliveryRef id,
             int attempt,
-            E element,
+            @Nullable E element,
             Envelope envelope,
             ConsumerMeter.Handling handling,
             DeliveryLease lease) {
@@ -71,7 +74,16 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
 
     @Override
     public E element() {
+        if (element == null) {
+            throw new IllegalStateException(this + " has dropped its content");
+        }
         return element;
+    }
+
+    @Override
+    public Delivery<E> withoutContent() {
+        Envelope rest = new Envelope(envelope.orderingKey(), Map.of(), envelope.priority(), envelope.ttlNanos(), null, 0);
+        return new ClusterDelivery<>(client, timeoutNanos, id, attempt, null, rest, handling, lease);
     }
 
     @Override

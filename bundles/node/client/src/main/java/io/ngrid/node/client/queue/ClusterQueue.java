@@ -48,6 +48,7 @@ import java.util.Objects;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -370,7 +371,13 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
-        return receiver.receiveAsync(max, wait, lease);
+        return receiver.receiveAsync(max, wait, lease, null);
+    }
+
+    @Override
+    public CompletableFuture<List<Delivery<E>>> receiveAsync(
+            int max, Duration wait, Duration lease, CompletionStage<?> stop) {
+        return receiver.receiveAsync(max, wait, lease, Objects.requireNonNull(stop, "stop"));
     }
 
     @Override

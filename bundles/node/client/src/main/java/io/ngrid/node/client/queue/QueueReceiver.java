@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -97,12 +98,19 @@ final class QueueReceiver<E> {
         }
     }
 
-    CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
+    CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease, @Nullable CompletionStage<?> stop) {
         checkCount("max", max);
-        return start(
+        AsyncReceive<E> receive = new AsyncReceive<>(
+                this,
+                calls,
+                client.leaseClock(),
                 new DeliveryAction.Receive(queue, max, DurationLimits.lease(lease)),
                 "deliveries",
                 DurationLimits.saturatedNanos(wait));
+        if (stop != null) {
+            var unused = stop.whenComplete((result, error) -> receive.stop());
+        }
+        return receive.start();
     }
 
     CompletableFuture<List<Delivery<E>>> receiveChosen(List<Long> sequences, Duration lease) {
@@ -113,8 +121,7 @@ final class QueueReceiver<E> {
         checkCount("the number of sequences", chosen.size());
         return start(
                 new DeliveryAction.ReceiveChosen(queue, chosen, DurationLimits.lease(lease)),
-                "receives of chosen elements",
-                0);
+                "receives of chosen elements");
     }
 
     CompletableFuture<List<Delivery<E>>> receiveFollowing(
@@ -128,12 +135,11 @@ final class QueueReceiver<E> {
                 held.stream().map(delivery -> unwrap(delivery).ref()).toList();
         return start(
                 new DeliveryAction.ReceiveFollowing(queue, refs, max, DurationLimits.lease(lease)),
-                "receives of following elements",
-                0);
+                "receives of following elements");
     }
 
-    private CompletableFuture<List<Delivery<E>>> start(DeliveryAction.Leasing action, String feature, long waitNanos) {
-        return new AsyncReceive<>(this, calls, client.leaseClock(), action, feature, waitNanos).start();
+    private CompletableFuture<List<Delivery<E>>> start(DeliveryAction.Leasing action, String feature) {
+        return new AsyncReceive<>(this, calls, client.leaseClock(), action, feature, 0).start();
     }
 
     private static void checkCount(String name, int count) {
@@ -361,7 +367,7 @@ final class QueueReceiver<E> {
                 calls.timeoutNanos(),
                 new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt()),
                 delivery.attempt(),
-                delivery.element(),
+                original != null ? original.element : elementOf(delivery),
                 new Envelope(
                         delivery.orderingKey().orElse(null),
                         delivery.headers(),
@@ -371,5 +377,14 @@ final class QueueReceiver<E> {
                         0),
                 original != null ? original.handling : meter.get().delivered(System.nanoTime(), 0),
                 original != null ? original.lease : DeliveryLease.resumed(client.leaseClock(), remaining));
+    }
+
+    /** Returns null for a delivery {@linkplain Delivery#withoutContent without content}. */
+    private @Nullable E elementOf(Delivery<E> delivery) {
+        try {
+            return delivery.element();
+        } catch (IllegalStateException e) {
+            return null;
+        }
     }
 }
