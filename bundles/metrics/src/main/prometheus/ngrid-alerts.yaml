@@ -150,7 +150,7 @@ groups:
           severity: warning
         annotations:
           summary: "Queue {{ $labels.queue }} has ready elements and no consumer."
-          description: Start the bundle that consumes it, or delete the queue.
+          description: Start the bundle or client that consumes it, or delete the queue.
 
       - alert: NGridQueueBacklogOld
         expr: |
@@ -222,3 +222,12 @@ groups:
         annotations:
           summary: "The maps of {{ $labels.job }} use at least 90 % of their memory."
           description: Remove entries, set a ttl, or raise maps.memory.max on all nodes.
+
+      - alert: NGridGatewayProblem
+        expr: ngrid_gateway_problem == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.protocol }} gateway of {{ $labels.instance }} does not accept connections as configured."
+          description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.

@@ -295,7 +295,7 @@ tests:
           - exp_labels: {job: ngrid, queue: orders, severity: warning}
             exp_annotations:
               summary: Queue orders has ready elements and no consumer.
-              description: Start the bundle that consumes it, or delete the queue.
+              description: Start the bundle or client that consumes it, or delete the queue.
   - interval: 1m
     input_series:
       - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
@@ -435,3 +435,16 @@ tests:
       - {series: 'ngrid_maps_memory_limit_bytes{job="ngrid",instance="a"}', values: 100x40}
     alert_rule_test:
       - {alertname: NGridMapsMemoryNearlyFull, eval_time: 35m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_gateway_problem{job="ngrid",instance="a",protocol="amqp"}', values: 1x40}
+      - {series: 'ngrid_gateway_problem{job="ngrid",instance="b",protocol="amqp"}', values: 0x40}
+    alert_rule_test:
+      - alertname: NGridGatewayProblem
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, protocol: amqp, severity: warning}
+            exp_annotations:
+              summary: The amqp gateway of a does not accept connections as configured.
+              description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.

@@ -7,6 +7,8 @@ import { link, page } from "./core/route.js";
 import { theme } from "./core/theme.js";
 import { closeDialogs, showFailure } from "./parts/dialogs.js";
 import { polled } from "./parts/loaded.js";
+import { connectionView } from "./views/connection.js";
+import { connectionsView } from "./views/connections.js";
 import { eventsView } from "./views/events.js";
 import { frame, SECTIONS } from "./views/frame.js";
 import { locksView } from "./views/locks.js";
@@ -33,10 +35,11 @@ const LISTS = {
   topics: topicsView,
   maps: mapsView,
   locks: locksView,
+  connections: connectionsView,
   events: eventsView,
 };
 /** @type {Record<string, (context: Context) => View>} */
-const DETAILS = { queues: queueView, topics: topicView, maps: mapView };
+const DETAILS = { queues: queueView, topics: topicView, maps: mapView, connections: connectionView };
 
 const root = /** @type {HTMLElement} */ (document.getElementById("app"));
 

@@ -4,7 +4,7 @@
 /** @typedef {{user: string, role: Role}} Session */
 /** @typedef {{samples: number, p50Micros: number, p90Micros: number, p99Micros: number, maxMicros: number}} Latency */
 /** @typedef {{format: "TEXT" | "JSON" | "HEX", text: string, sizeBytes: number, truncated: boolean, note: string}} Content */
-/** @typedef {{queue: string, node: string, bundle: string, idleMillis: number, handling: Latency}} Consumer */
+/** @typedef {{queue: string, node: string, bundle: string, idleMillis: number, handling: Latency, remote: number}} Consumer */
 /** @typedef {{name: string, keyCodec: string, valueCodec: string, size: number, bytes: number, ttlMillis: number}} MapSummary */
 /** @typedef {{key: string, version: number, value: Content}} Entry */
 /** @typedef {Record<string, string>} Settings */
@@ -71,12 +71,30 @@
  *   history: Sample[], queues: Queue[], events: ClusterEvent[]}} Overview
  */
 
+/**
+ * @typedef {{protocol: string, endpoint: string, tls: boolean, problem: string, connections: number,
+ *   producers: number, consumers: number, browsers: number, blockedProducers: number, unsettled: number,
+ *   openTransactions: number, connectionsAccepted: number, connectionsRefused: number, loginsFailed: number,
+ *   messagesIn: number, messagesOut: number, messagesRejected: number, commits: number, rollbacks: number}} Gateway
+ */
+
+/**
+ * @typedef {{id: string, clientId: string, user: string, remoteAddress: string, product: string, ageMillis: number,
+ *   producers: number, consumers: number, browsers: number, blockedProducers: number, unsettled: number,
+ *   openTransactions: number}} Connection
+ */
+
+/**
+ * @typedef {{role: string, address: string, queue: string, topic: string, selector: string, credit: number,
+ *   unsettled: number, blocked: string}} Link
+ */
+
 /** @typedef {{queue: Queue, consumers: Consumer[], history: Sample[], findings: Finding[]}} QueueDetail */
 
 /**
  * What the frame offers to a view.
  * @typedef {object} Context
- * @property {string} name the queue, topic or map in the address
+ * @property {string} name the queue, topic, map or connection in the address
  * @property {(role: Role) => boolean} may whether the user has a role
  * @property {() => void} redraw
  * @property {() => void} changed reports that the user has changed something, or may have

@@ -44,6 +44,7 @@ export const findingCard = (findings) => findings.length > 0 && h("div.card", nu
 function destination({ code, subject, name }) {
   if (code === "dead-letters") return { text: "View dead letters", href: link("queues", name, { state: "DEAD" }) };
   if (code === "stalled") return { text: "View queue", href: link("queues", name, { state: "IN_FLIGHT" }) };
+  if (code === "gateway") return { text: "View connections", href: link("connections") };
   if (subject === "QUEUE") return { text: "View queue", href: link("queues", name) };
   if (subject === "TOPIC") return { text: "View topic", href: link("topics", name) };
   if (code === "more") return { text: "View queues", href: link("queues") };

@@ -4,6 +4,7 @@ import { go, linkHere, numberParameter, parameter } from "../core/route.js";
 import { button } from "./widgets.js";
 
 /** @import {Child} from "../core/dom.js" */
+/** @import {Query} from "../core/route.js" */
 
 /**
  * @template T
@@ -17,7 +18,12 @@ import { button } from "./widgets.js";
 
 /**
  * @template T
- * @typedef {Column<T> & {sort?: {id: string, by: (row: T) => string | number}}} SortableColumn
+ * @typedef {Column<T> & {sort?: {id: string, by?: (row: T) => string | number}}} SortableColumn
+ */
+
+/**
+ * @template T
+ * @typedef {{total: number, offset: number, rows: T[]}} Page
  */
 
 const PAGE_SIZE = 50;
@@ -63,11 +69,39 @@ export function table(label, columns, rows, key, kind) {
  * @param {string} [kind] as for `table`
  */
 export function pagedTable(label, columns, rows, key, kind) {
-  const order = parameter("sort") ?? columns[0].sort?.id ?? "";
-  const descending = order.startsWith("-");
-  const active = columns.find((column) => column.sort?.id === order.replace(/^-/, ""))?.sort;
-  const sorted = active ? [...rows].sort((a, b) => compare(active.by(a), active.by(b)) * (descending ? -1 : 1)) : rows;
+  const { active, descending } = ordering(columns);
+  const by = active?.by;
+  const sorted = by ? [...rows].sort((a, b) => compare(by(a), by(b)) * (descending ? -1 : 1)) : rows;
+  const first = (Math.min(lastPage(rows.length), requestedPage()) - 1) * PAGE_SIZE;
+  const page = { total: rows.length, offset: first, rows: sorted.slice(first, first + PAGE_SIZE) };
+  return pageTable(label, columns, page, key, kind);
+}
 
+/**
+ * Loads the page that the parameters `sort` and `page` select, of a list that is too long to load as a whole.
+ * @template T
+ * @param {SortableColumn<T>[]} columns the IDs of their orders are those of the API
+ * @param {(query: Query) => Promise<Page<T>>} load
+ */
+export async function loadPage(columns, load) {
+  const { active, descending } = ordering(columns);
+  const query = { sort: active?.id ?? "name", order: descending ? "desc" : "asc", limit: PAGE_SIZE };
+  const page = await load({ ...query, offset: (requestedPage() - 1) * PAGE_SIZE });
+  const last = (lastPage(page.total) - 1) * PAGE_SIZE;
+  return page.offset > last ? load({ ...query, offset: last }) : page;
+}
+
+/**
+ * One page of a table, with the links that sort it and turn its pages.
+ * @template T
+ * @param {string} label
+ * @param {SortableColumn<T>[]} columns
+ * @param {Page<T>} page
+ * @param {(row: T) => string | number} key
+ * @param {string} [kind] as for `table`
+ */
+export function pageTable(label, columns, { total, offset, rows }, key, kind) {
+  const { active, descending } = ordering(columns);
   const linked = columns.map((column) => {
     const { sort } = column;
     if (!sort) return column;
@@ -78,24 +112,37 @@ export function pagedTable(label, columns, rows, key, kind) {
       order: sort === active ? (descending ? "descending" : "ascending") : undefined,
     };
   });
-
-  const pages = Math.ceil(rows.length / PAGE_SIZE);
-  const page = Math.max(1, Math.min(pages, numberParameter("page") ?? 1));
-  const first = (page - 1) * PAGE_SIZE;
-  const shown = sorted.slice(first, first + PAGE_SIZE);
+  const page = offset / PAGE_SIZE + 1;
   return [
-    table(label, linked, shown, key, kind),
-    pages > 1 &&
+    table(label, linked, rows, key, kind),
+    total > PAGE_SIZE &&
       h(
         "footer",
         null,
-        `${count(first + 1)}–${count(first + shown.length)} of ${count(rows.length)}`,
+        `${count(offset + 1)}–${count(offset + rows.length)} of ${count(total)}`,
         h("span.push"),
         button("Previous", () => turnTo(page - 1), { disabled: page === 1 }),
-        button("Next", () => turnTo(page + 1), { disabled: page === pages }),
+        button("Next", () => turnTo(page + 1), { disabled: page === lastPage(total) }),
       ),
   ];
 }
+
+/**
+ * @template T
+ * @param {SortableColumn<T>[]} columns
+ */
+function ordering(columns) {
+  const order = parameter("sort") ?? columns[0].sort?.id ?? "";
+  return {
+    active: columns.find((column) => column.sort?.id === order.replace(/^-/, ""))?.sort,
+    descending: order.startsWith("-"),
+  };
+}
+
+const requestedPage = () => Math.max(1, numberParameter("page") ?? 1);
+
+/** @param {number} total */
+const lastPage = (total) => Math.max(1, Math.ceil(total / PAGE_SIZE));
 
 /** @param {number} page */
 function turnTo(page) {

@@ -18,6 +18,7 @@ export const SECTIONS = {
   topics: "Topics",
   maps: "Maps",
   locks: "Locks",
+  connections: "Connections",
   events: "Events",
 };
 

@@ -16,10 +16,17 @@ import { queueActions } from "./queue-actions.js";
 /** @import {Consumer, Context, Queue, QueueDetail, Settings, View} from "../core/types.js" */
 /** @import {Column} from "../parts/table.js" */
 
-/** @type {Column<Consumer>[]} */
-const CONSUMER_COLUMNS = [
+/** @type {(localNode: string) => Column<Consumer>[]} */
+const consumerColumns = (localNode) => [
   { title: "Node", cell: (consumer) => consumer.node },
-  { title: "Bundle", kind: "prose", cell: (consumer) => consumer.bundle || faint("Plain Java") },
+  {
+    title: "Bundle or clients",
+    kind: "prose",
+    cell: ({ queue, node, bundle, remote }) =>
+      remote > 0 && node === localNode
+        ? h("a", { href: link("connections", "", { destination: queue }) }, bundle)
+        : bundle || faint("Plain Java"),
+  },
   {
     title: "Handling p99",
     kind: "number",
@@ -30,7 +37,8 @@ const CONSUMER_COLUMNS = [
     title: "Last active",
     hint: "When it last took an element or asked for one",
     kind: "number secondary",
-    cell: ({ idleMillis }) => (idleMillis < 2_000 ? "now" : `${duration(idleMillis)} ago`),
+    cell: ({ idleMillis }) =>
+      idleMillis < 0 ? faint(NONE) : idleMillis < 2_000 ? "now" : `${duration(idleMillis)} ago`,
   },
 ];
 
@@ -54,7 +62,7 @@ export function queueView(context) {
       plots.dispose();
       browser.dispose();
     },
-    render: () =>
+    render: ({ cluster }) =>
       polled(detail, ({ queue, consumers, history, findings }) => [
         heading([name, queueBadges(queue)], summary(queue), queueActions(context, queue)),
         queue.source &&
@@ -84,8 +92,13 @@ export function queueView(context) {
               "Consumers",
               null,
               consumers.length > 0
-                ? table("Consumers", CONSUMER_COLUMNS, consumers, (consumer) => `${consumer.node} ${consumer.bundle}`)
-                : empty("No consumer", "No bundle on a reachable node takes elements from this queue."),
+                ? table(
+                    "Consumers",
+                    consumerColumns(cluster.node),
+                    consumers,
+                    (consumer) => `${consumer.node} ${consumer.bundle}`,
+                  )
+                : empty("No consumer", "No bundle or client on a reachable node takes elements from this queue."),
             ),
           settingsCard(
             isTemporary(queue) ? { ...context, may: () => false } : context,

@@ -14,6 +14,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Printable;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.FakeGateway;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,6 +51,47 @@ class ApiTest {
     @AfterAll
     void stop() {
         console.close();
+    }
+
+    @Test
+    void listsPagesAndClosesConnections() {
+        assertThat(console.get("gateways", "").ok().get("gateways")).isEmpty();
+        assertThat(connections("")).isEmpty();
+        FakeGateway gateway = new FakeGateway();
+        for (int i = 1; i <= 10_000; i++) {
+            gateway.connect("client-" + i, FakeGateway.consumer("busy"));
+        }
+        String id = gateway.connect("Shop", FakeGateway.blockedProducer("full").withTopic("news"));
+        console.service.addGateway(gateway, "");
+        try {
+            assertThat(console.get("gateways", "")
+                            .ok()
+                            .at("/gateways/0/connections")
+                            .asInt())
+                    .isEqualTo(10_001);
+            assertThat(connections("")).hasSize(100);
+            assertThat(connections("offset=8&limit=3")).containsExactly("fake-9", "fake-10", "fake-11");
+            assertThat(connections("sort=blockedProducers&order=desc&limit=1")).containsExactly(id);
+            assertThat(connections("filter=sHOP")).containsExactly(id);
+            assertThat(connections("destination=full")).containsExactly(id);
+            assertThat(connections("destination=news")).containsExactly(id);
+            assertThat(console.get("connection", "connection=" + id)
+                            .ok()
+                            .at("/links/0/blocked")
+                            .asText())
+                    .isEqualTo("queue full is full");
+
+            assertThat(result("connection/close", "connection=" + id)).endsWith("client ID Shop");
+            assertThat(console.get("connection", "connection=" + id).error()).isEqualTo("404 not-found");
+            assertThat(console.post("connection/close", "connection=" + id).error())
+                    .isEqualTo("404 not-found");
+        } finally {
+            console.service.removeGateway(gateway);
+        }
+    }
+
+    private List<String> connections(String query) {
+        return console.get("connections", query).ok().get("connections").findValuesAsText("id");
     }
 
     @Test

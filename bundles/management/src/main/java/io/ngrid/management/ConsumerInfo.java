@@ -1,12 +1,26 @@
 package io.ngrid.management;
 
+import javax.management.ConstructorParameters;
+
 /**
- * The consumers of one queue in one bundle on one node.
+ * The consumers of one queue in one bundle, or behind one gateway, on one node.
  *
  * @param queue the queue
  * @param node the node
- * @param bundle the bundle's symbolic name and ID; empty in plain Java
- * @param idleMillis the time since it last took an element or asked for one
+ * @param bundle the bundle's symbolic name and ID, which is empty in plain Java; or a description of the gateway's clients
+ * @param idleMillis the time since it last took an element or asked for one; -1 if unknown
  * @param handling the time that it takes to settle a delivery
+ * @param remote the number of consumers behind the gateway; 0 for a bundle
  */
-public record ConsumerInfo(String queue, String node, String bundle, long idleMillis, LatencyInfo handling) {}
+public record ConsumerInfo(
+        String queue, String node, String bundle, long idleMillis, LatencyInfo handling, int remote) {
+    /** Describes a bundle. JMX proxies use this constructor for nodes before 1.5. */
+    @ConstructorParameters({"queue", "node", "bundle", "idleMillis", "handling"})
+    public ConsumerInfo(String queue, String node, String bundle, long idleMillis, LatencyInfo handling) {
+        this(queue, node, bundle, idleMillis, handling, 0);
+    }
+
+    /** Describes consumers. JMX ignores the canonical constructor unless it is annotated like the other one. */
+    @ConstructorParameters({"queue", "node", "bundle", "idleMillis", "handling", "remote"})
+    public ConsumerInfo {}
+}

@@ -14,7 +14,7 @@ package io.ngrid.management;
  * @param offeredPerSecond the rate of offers
  * @param takenPerSecond the rate of polls and acknowledgements
  * @param oldestMillis the age of the oldest element; 0 if there is none
- * @param consumers the number of consuming bundles on all nodes
+ * @param consumers the number of consuming bundles and remote consumers on all nodes
  * @param handlingP99Micros the highest 99th percentile of handling time among them
  */
 public record QueueInfo(

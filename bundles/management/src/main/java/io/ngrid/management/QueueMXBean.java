@@ -74,7 +74,9 @@ public interface QueueMXBean {
     @Description("Whether consumption is paused.")
     boolean isPaused();
 
-    @Description(value = "Bundles that consume from the queue, on all connected nodes.", unit = "consumers")
+    @Description(
+            value = "Bundles and remote consumers that consume from the queue, on all connected nodes.",
+            unit = "consumers")
     int getConsumerCount();
 
     @Description("One line per consuming bundle and node.")

@@ -2,7 +2,8 @@
  * The MXBeans of domain {@code io.ngrid}, for clients that use proxies: {@code type=Cluster,node=<id>},
  * {@code type=Node,node=<id>},
  * {@code type=Peer,node=<id>,peer=<id>}, {@code type=Queue,node=<id>,name=<queue>},
- * {@code type=Topic,node=<id>,name=<topic>}, {@code type=Map,node=<id>,name=<map>}.
+ * {@code type=Topic,node=<id>,name=<topic>}, {@code type=Map,node=<id>,name=<map>},
+ * {@code type=Gateway,node=<id>,name=<protocol>}.
  */
 @Export
 @Version("1.5.0")

@@ -82,7 +82,9 @@ final class DataMetrics {
         Families.Series<QueueSummary> queues = out.each(all, name);
         queues.gauge("queue_oldest_age_seconds", "Age of the oldest element.", queue -> queue.oldestMillis() / 1e3);
         queues.gauge(
-                "queue_consumers", "Bundles on all connected nodes that consume the queue.", QueueSummary::consumers);
+                "queue_consumers",
+                "Bundles and remote consumers on all connected nodes that consume the queue.",
+                QueueSummary::consumers);
         queues.gauge("queue_paused", "Whether consumption is paused.", queue -> queue.paused() ? 1 : 0);
         out.each(all.stream().filter(queue -> queue.capacity() >= 0).toList(), name)
                 .gauge("queue_capacity_elements", "The capacity of a bounded queue.", QueueSummary::capacity);

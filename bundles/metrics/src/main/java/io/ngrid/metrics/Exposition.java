@@ -22,6 +22,7 @@ final class Exposition {
             NodeStatus status = monitoring.status();
             NodeMetrics.collect(monitoring, status, families);
             DataMetrics.collect(monitoring, status, families);
+            GatewayMetrics.collect(monitoring.gateways(), families);
         }
         PrometheusTextFormatWriter.create().write(out, families.snapshots(), EscapingScheme.UNDERSCORE_ESCAPING);
     }

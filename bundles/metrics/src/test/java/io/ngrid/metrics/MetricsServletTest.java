@@ -24,6 +24,7 @@ import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -148,6 +149,7 @@ class MetricsServletTest {
     void manualAndRulesNameTheExportedMetrics() throws Exception {
         workload();
         nodes.get(0).topic("news", Codecs.string()).subscribe("mail", HeaderFilter.ALL);
+        management.addGateway(new FakeGateway(), "");
         management.monitoring().statusNow();
         List<String> exported =
                 new ArrayList<>(find("# TYPE (\\w+)", get("/metrics").text()));
@@ -166,6 +168,42 @@ class MetricsServletTest {
                 .hasSameElementsAs(exported);
         assertThat(find("(ngrid_\\w+?)(?:_bucket)?\\b", Files.readString(AlertRulesTest.RULES)))
                 .isSubsetOf(exported);
+    }
+
+    @Test
+    void clientsOfAGatewayAddNoSeries() throws Exception {
+        watch(start(0, Ports.free(1)));
+        assertThat(series()).noneMatch(line -> line.startsWith("ngrid_gateway"));
+        FakeGateway gateway = new FakeGateway();
+        for (int i = 0; i < 10_000; i++) {
+            gateway.connect("secret-" + i, FakeGateway.consumer("secret-" + i), FakeGateway.blockedProducer("q"));
+        }
+        gateway.problem("secret");
+        management.addGateway(new FakeGateway(), ""); // stands for a gateway that is being replaced
+        management.addGateway(gateway, "");
+
+        assertThat(series())
+                .filteredOn(line -> line.startsWith("ngrid_gateway_"))
+                .map(line -> line.replace("ngrid_gateway_", "").replace("{protocol=\"fake\"}", ""))
+                .containsExactlyInAnyOrder(
+                        "problem 1.0",
+                        "connections 10000.0",
+                        "producers 10000.0",
+                        "blocked_producers 10000.0",
+                        "consumers 10000.0",
+                        "browsers 0.0",
+                        "unsettled_messages 80000.0",
+                        "open_transactions 10000.0",
+                        "accepted_connections_total 101.0",
+                        "refused_connections_total 102.0",
+                        "failed_logins_total 103.0",
+                        "received_messages_total 104.0",
+                        "delivered_messages_total 105.0",
+                        "rejected_messages_total 106.0",
+                        "commits_total 107.0",
+                        "rollbacks_total 108.0");
+        assertThat(get("/metrics").text()).doesNotContain("secret");
+        assertThat(Promtool.run(get("/metrics").text(), "check", "metrics")).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ngrid.shell;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
@@ -89,6 +90,10 @@ abstract class NodeCommand implements Action {
 
     final TopicOperations topics() {
         return management().topics(CurrentUser.actor());
+    }
+
+    final ConnectionOperations connections() {
+        return management().connections(CurrentUser.actor());
     }
 
     final MapOperations maps() {

@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,11 @@ public final class StatusCommand extends TableCommand {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("status", status);
         json.put("refusedFiles", refusedFiles);
-        report(out, json, StatusTable.of(status, refusedFiles));
+        List<GatewaySummary> gateways = monitoring().gateways();
+        json.put("gateways", gateways);
+        Table table = StatusTable.of(status, refusedFiles);
+        gateways.forEach(gateway -> table.row("Gateway", gateway.describe()));
+        report(out, json, table);
     }
 
     @Override

@@ -3,13 +3,17 @@ package io.ngrid.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.ClientLink;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.ConnectionDetail;
+import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
@@ -34,6 +38,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import org.apache.karaf.shell.api.console.Session;
@@ -47,7 +52,7 @@ class CommandsTest {
     private final List<String> calls = new ArrayList<>();
 
     /** The results of the service's methods by name. An exception is thrown. */
-    private final Map<String, Object> results = new HashMap<>();
+    private final Map<String, Object> results = new HashMap<>(Map.of("gateways", List.of()));
 
     private DeliverySettings settings = DeliverySettings.UNSET;
     private long size = 7;
@@ -135,6 +140,96 @@ class CommandsTest {
 
     private static Session answering(String answer) {
         return fake(Session.class, (self, method, args) -> answer);
+    }
+
+    private static ConnectionSummary connection(int number, int blocked) {
+        return new ConnectionSummary(
+                "amqp-" + number,
+                "id\u001b" + "x".repeat(200),
+                "alice",
+                "127.0.0.1:9",
+                "QpidJMS",
+                1,
+                1,
+                2,
+                0,
+                blocked,
+                3,
+                0);
+    }
+
+    @Test
+    void withoutAGatewayTheCommandsSaySo() {
+        results.put("list", List.of());
+        assertThat(run(new ConnectionListCommand())).endsWith(ConnectionTables.NO_GATEWAY);
+        assertThat(run(new GatewayInfoCommand())).endsWith(ConnectionTables.NO_GATEWAY);
+        assertThat(run(new ConnectionListCommand(), "noFormat", true)).isEmpty();
+    }
+
+    @Test
+    void statusEndsWithTheProblemOfAGateway() {
+        results.put("refusedFiles", List.of());
+        assertThat(run(new StatusCommand())).doesNotContain("Gateway");
+        results.put(
+                "gateways",
+                List.of(new GatewaySummary(
+                        "amqp",
+                        "127.0.0.1:5672",
+                        false,
+                        "The port is busy.",
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        7,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0)));
+        assertThat(run(new StatusCommand())).containsPattern("Gateway +\\| amqp at 127.0.0.1:5672: The port is busy.$");
+        assertThat(run(new GatewayInfoCommand())).containsPattern("Failed logins +\\| 7");
+    }
+
+    @Test
+    void connectionListIsBoundedAndFitsATerminal() {
+        results.put(
+                "list",
+                IntStream.rangeClosed(1, 10_000)
+                        .mapToObj(i -> connection(i, i == 777 ? 1 : 0))
+                        .toList());
+        assertThat(run(new ConnectionListCommand(), "noFormat", true).lines()).hasSize(100);
+        assertThat(run(new ConnectionListCommand(), "noFormat", true, "blocked", true)
+                        .lines())
+                .singleElement()
+                .asString()
+                .startsWith("amqp-777");
+        assertThatThrownBy(() -> run(new ConnectionListCommand(), "max", 0)).hasMessageContaining("1 or more");
+        width = 80;
+        String shown = run(new ConnectionListCommand(), "text", "ali", "destination", ORDERS);
+        assertThat(calls).anyMatch(call -> call.endsWith("list[ali, orders]"));
+        assertThat(shown).contains("Blocked", "--max 10000").doesNotContain("\u001b");
+        assertThat(shown.lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void connectionIsShownWithItsLinksAndClosedOnlyAfterConfirmation() {
+        results.put(
+                "detail",
+                new ConnectionDetail(
+                        connection(1, 1),
+                        List.of(new ConnectionDetail.Link(
+                                ClientLink.Role.PRODUCER, "a/b", ORDERS, "", "", 0, 5, "it is full"))));
+        assertThat(run(new ConnectionInfoCommand(), "id", "amqp-1")).contains("alice", "producer", "a/b", "it is full");
+        run(new ConnectionCloseCommand(), "id", "amqp-1", "session", answering("no"));
+        assertThat(calls).noneMatch(call -> call.endsWith("close[amqp-1]"));
+        run(new ConnectionCloseCommand(), "id", "amqp-1", "session", answering("yes"));
+        assertThat(calls).anyMatch(call -> call.endsWith("close[amqp-1]"));
     }
 
     @Test

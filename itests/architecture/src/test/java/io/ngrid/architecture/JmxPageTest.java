@@ -4,6 +4,7 @@ import static io.ngrid.architecture.Manual.matches;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.management.ClusterMXBean;
+import io.ngrid.management.GatewayMXBean;
 import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
@@ -29,7 +30,8 @@ class JmxPageTest {
             PeerMXBean.class,
             QueueMXBean.class,
             TopicMXBean.class,
-            MapMXBean.class);
+            MapMXBean.class,
+            GatewayMXBean.class);
     private static final Pattern OPERATION_ROW = Pattern.compile("(?m)^\\| (`\\w+\\.\\w+\\(.*?) \\| (\\w+) \\|");
     private static final Pattern OPERATION = Pattern.compile("`(\\w+\\.\\w+\\(.*?\\))`");
 

@@ -20,6 +20,7 @@ import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
+import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -37,7 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** A real node with the queues {@code q} and {@code paused}, a temporary queue, the topic {@code t} with the subscription {@code t.s}, the map {@code m} and the lock {@code held}. It reports what a call has changed. */
+/** A real node with the queues {@code q} and {@code paused}, a temporary queue, the topic {@code t} with the subscription {@code t.s}, the map {@code m}, the lock {@code held} and a client. It reports what a call has changed. */
 final class ManagedNode implements AutoCloseable {
     enum Effect {
         CONTENT,
@@ -47,6 +48,7 @@ final class ManagedNode implements AutoCloseable {
         SETTINGS,
         DELETION,
         LOCKS,
+        CONNECTIONS,
         /** A single node refuses most of these changes, so the effect is that the request has reached it and is audited. */
         CLUSTER
     }
@@ -61,10 +63,12 @@ final class ManagedNode implements AutoCloseable {
     private record State(Map<String, Map<Effect, Object>> objects, Map<Effect, Object> others) {}
 
     final NodeView view;
+    final FakeGateway gateway = new FakeGateway();
     private final NGridNode node;
     private final Path directory;
     private final List<Long> sequences = new ArrayList<>();
     private HeldLock held;
+    private String connection = "";
     private final List<TemporaryQueue<String>> temporary = new ArrayList<>();
     private State before;
 
@@ -103,6 +107,7 @@ final class ManagedNode implements AutoCloseable {
                 .replace("READY", "" + sequences.get(1))
                 .replace("DELAYED", "" + sequences.get(2))
                 .replace("TEMPORARY", temporary.get(0).queue().name())
+                .replace("CONNECTION", connection)
                 .replace("DIR", directory.toString());
     }
 
@@ -152,6 +157,9 @@ final class ManagedNode implements AutoCloseable {
         sequences.add(queue.offer("delayed", OfferOptions.NONE.withDelay(DAY)).sequence());
         node.queue("paused", Codecs.string()).admin().pause();
         node.map("m", Codecs.string(), Codecs.string()).put("k", "old");
+        if (gateway.connections().isEmpty()) {
+            connection = gateway.connect("client", FakeGateway.consumer("q"));
+        }
         held.close();
         held = acquire("held");
         if (Files.exists(directory.resolve("new"))) {
@@ -198,12 +206,16 @@ final class ManagedNode implements AutoCloseable {
         return new State(
                 objects,
                 Map.of(
-                        Effect.LOCKS, List.of(tokens, locks),
-                        Effect.FILE, Files.exists(directory.resolve("new")),
+                        Effect.LOCKS,
+                        List.of(tokens, locks),
+                        Effect.CONNECTIONS,
+                        gateway.connections().size(),
+                        Effect.FILE,
+                        Files.exists(directory.resolve("new")),
                         Effect.CLUSTER,
-                                view.events().stream()
-                                        .filter(event -> CLUSTER_ACTIONS.contains(event.action()))
-                                        .toList()));
+                        view.events().stream()
+                                .filter(event -> CLUSTER_ACTIONS.contains(event.action()))
+                                .toList()));
     }
 
     @Override

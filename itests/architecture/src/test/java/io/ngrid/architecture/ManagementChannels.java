@@ -2,6 +2,7 @@ package io.ngrid.architecture;
 
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.ClientGateway;
 import io.ngrid.console.WebConsole;
 import io.ngrid.console.auth.OriginPolicy;
 import io.ngrid.console.http.Request;
@@ -74,8 +75,9 @@ final class ManagementChannels implements AutoCloseable {
     private final Map<String, DynamicMBean> beans = new ConcurrentHashMap<>();
     private final Map<String, Class<?>> commands = new TreeMap<>();
 
-    ManagementChannels(NodeView view) throws IOException, ClassNotFoundException {
+    ManagementChannels(NodeView view, ClientGateway gateway) throws IOException, ClassNotFoundException {
         service = new ManagementService(view, List::of);
+        service.addGateway(gateway, "");
         console = new WebConsole(
                 () -> Optional.of(service),
                 (user, password, address) -> Optional.of(Set.of(user)),
@@ -90,8 +92,8 @@ final class ManagementChannels implements AutoCloseable {
             }
             return null;
         }));
-        await().until(() ->
-                beans.keySet().containsAll(List.of("Node", "Cluster", "Queue", "Queue(paused)", "Topic", "Map")));
+        await().until(() -> beans.keySet()
+                .containsAll(List.of("Node", "Cluster", "Queue", "Queue(paused)", "Topic", "Map", "Gateway(fake)")));
         try (Stream<Path> sources = Files.list(Path.of("../../bundles/shell/src/main/java/io/ngrid/shell"))) {
             for (Path source : sources.filter(file -> file.toString().endsWith("Command.java"))
                     .toList()) {

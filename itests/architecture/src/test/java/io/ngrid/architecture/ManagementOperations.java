@@ -1,6 +1,7 @@
 package io.ngrid.architecture;
 
 import static io.ngrid.architecture.ManagedNode.Effect.CLUSTER;
+import static io.ngrid.architecture.ManagedNode.Effect.CONNECTIONS;
 import static io.ngrid.architecture.ManagedNode.Effect.CONTENT;
 import static io.ngrid.architecture.ManagedNode.Effect.CREATION;
 import static io.ngrid.architecture.ManagedNode.Effect.DELETION;
@@ -76,6 +77,15 @@ final class ManagementOperations {
                     "queue-info --json TEMPORARY",
                     "Cluster.showTemporaryQueue TEMPORARY 0",
                     "GET queue queue=TEMPORARY"),
+            reads("gateway-info", "connection-list", "connection-list --json", "connection-info CONNECTION"),
+            reads("Gateway(fake).findConnections alice", "Gateway(fake).showConnection CONNECTION"),
+            reads("Gateway(fake).readConnections alice 1", "Gateway(fake).readLinks CONNECTION"),
+            reads("GET gateways", "GET connections", "GET connection connection=CONNECTION"),
+            row(
+                    CONNECTIONS,
+                    "connection-close --force CONNECTION",
+                    "Gateway(fake).closeConnection CONNECTION",
+                    "POST connection/close connection=CONNECTION"),
             new Row(Set.of(), REFUSED),
             row(CREATION, "topic-create new", "Cluster.createTopic new ", "POST topic/create topic=new"),
             row(

@@ -33,7 +33,7 @@ class RolesTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         node = new ManagedNode(directory);
-        channels = new ManagementChannels(node.view);
+        channels = new ManagementChannels(node.view, node.gateway);
     }
 
     @AfterAll

@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates, authorizes and runs the requests under {@code /ngrid/api/}. */
 public final class Api {
     static final List<Route> ROUTES = Stream.of(
-                    MonitoringRoutes.ALL, QueueRoutes.ALL, TopicRoutes.ALL, MapRoutes.ALL, ClusterRoutes.ALL)
+                    MonitoringRoutes.ALL,
+                    QueueRoutes.ALL,
+                    TopicRoutes.ALL,
+                    MapRoutes.ALL,
+                    ConnectionRoutes.ALL,
+                    ClusterRoutes.ALL)
             .flatMap(List::stream)
             .toList();
 

@@ -2,6 +2,7 @@ package io.ngrid.console.api;
 
 import io.ngrid.console.http.Parameters;
 import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
@@ -23,6 +24,10 @@ record Call(Management management, Actor actor, Parameters parameters) {
 
     TopicOperations topics() {
         return management.topics(actor);
+    }
+
+    ConnectionOperations connections() {
+        return management.connections(actor);
     }
 
     MapOperations maps() {

@@ -1,6 +1,7 @@
 package io.ngrid.console.api;
 
 import io.ngrid.console.http.Parameters;
+import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.TopicSummary;
@@ -13,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Filters, sorts and pages queues, topics, maps or locks.
+ * Filters, sorts and pages queues, topics, maps, locks or connections.
  *
  * @param member the name of the list in the result
  * @param orders the values of the parameter {@code sort}
@@ -55,15 +56,31 @@ record Listing<T>(String member, Function<T, String> name, Map<String, Comparato
             LockSummary::name,
             Map.of("name", Comparator.comparing(LockSummary::name), "node", Comparator.comparing(LockSummary::node)));
 
+    static final Listing<ConnectionSummary> CONNECTIONS = new Listing<>(
+            "connections",
+            ConnectionSummary::id,
+            Map.of(
+                    "name", ConnectionSummary.BY_ID,
+                    "clientId", Comparator.comparing(ConnectionSummary::clientId),
+                    "user", Comparator.comparing(ConnectionSummary::user),
+                    "producers", Comparator.comparingInt(ConnectionSummary::producers),
+                    "blockedProducers", Comparator.comparingInt(ConnectionSummary::blockedProducers),
+                    "consumers", Comparator.comparingInt(ConnectionSummary::consumers),
+                    "unsettled", Comparator.comparingLong(ConnectionSummary::unsettled),
+                    "openTransactions", Comparator.comparingInt(ConnectionSummary::openTransactions)));
+
     Object page(Call call, Stream<T> all) {
+        Predicate<String> filter = call.filter();
+        return pageOfMatches(call, all.filter(each -> filter.test(name.apply(each))));
+    }
+
+    /** Sorts and pages items that the caller has filtered. */
+    Object pageOfMatches(Call call, Stream<T> filtered) {
         Parameters parameters = call.parameters();
         Comparator<T> ascending = parameters.choice("sort", orders, "name");
         Comparator<T> order = parameters.choice("order", Map.of("asc", ascending, "desc", ascending.reversed()), "asc");
         long offset = parameters.number("offset", 0, Long.MAX_VALUE, 0);
-        Predicate<String> filter = call.filter();
-        List<T> matches = all.filter(each -> filter.test(name.apply(each)))
-                .sorted(order.thenComparing(name))
-                .toList();
+        List<T> matches = filtered.sorted(order.thenComparing(name)).toList();
         Map<String, Object> page = new LinkedHashMap<>();
         page.put("total", matches.size());
         page.put("offset", offset);

@@ -2,6 +2,8 @@ package io.ngrid.management.jmx;
 
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.ConnectionDetail;
+import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
@@ -95,7 +97,37 @@ final class Lines {
         StringJoiner line = new StringJoiner("; ", consumer.queue() + ": ", "");
         line.add((consumer.bundle().isEmpty() ? "plain Java" : consumer.bundle()) + " on " + consumer.node());
         addP99(line, "handling", consumer.handling());
-        line.add("idle " + duration(consumer.idleMillis()));
+        if (consumer.idleMillis() >= 0) {
+            line.add("idle " + duration(consumer.idleMillis()));
+        }
+        return Printable.of(line);
+    }
+
+    static String of(ConnectionSummary connection) {
+        StringJoiner line = new StringJoiner("; ", connection.id() + ": ", "");
+        line.add("user " + connection.user() + " from " + connection.remoteAddress());
+        addText(line, "client ID ", connection.clientId());
+        addText(line, "", connection.product());
+        line.add("open for " + duration(connection.ageMillis()));
+        line.add(count(connection.producers(), "producer"));
+        addCount(line, connection.blockedProducers(), "BLOCKED");
+        line.add(count(connection.consumers(), "consumer"));
+        addCount(line, connection.unsettled(), "unsettled");
+        if (connection.openTransactions() > 0) {
+            line.add(count(connection.openTransactions(), "open transaction"));
+        }
+        return Printable.of(line);
+    }
+
+    static String of(ConnectionDetail.Link link) {
+        StringJoiner line = new StringJoiner("; ", link.role().name().toLowerCase(Locale.ROOT) + ": ", "");
+        line.add(link.address().isEmpty() ? "any address" : link.address());
+        addText(line, "topic ", link.topic());
+        addText(line, "queue ", link.queue());
+        addText(line, "selector ", link.selector());
+        line.add("credit " + count(link.credit()));
+        addCount(line, link.unsettled(), "unsettled");
+        addText(line, "BLOCKED: ", link.blocked());
         return Printable.of(line);
     }
 
@@ -185,6 +217,12 @@ final class Lines {
     private static void addP99(StringJoiner line, String label, Latency latency) {
         if (latency.samples() > 0) {
             line.add(String.format(Locale.ROOT, "%s p99 %,.1f ms", label, latency.p99Micros() / 1000.0));
+        }
+    }
+
+    private static void addText(StringJoiner line, String label, String text) {
+        if (!text.isEmpty()) {
+            line.add(label + text);
         }
     }
 

@@ -2,11 +2,13 @@ package io.ngrid.management.jmx;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.management.ClusterMXBean;
+import io.ngrid.management.GatewayMXBean;
 import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.TopicMXBean;
+import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.callback.TaskTimer;
@@ -20,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues, topics and maps. */
+/** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues, topics, maps and gateways. */
 final class NodeBeans implements AutoCloseable {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -39,6 +41,7 @@ final class NodeBeans implements AutoCloseable {
     private final Group queues;
     private final Group topics;
     private final Group maps;
+    private final Group gateways;
     private final TaskTimer timer;
     private boolean closed;
 
@@ -78,6 +81,11 @@ final class NodeBeans implements AutoCloseable {
                 "io.ngrid:type=Map" + node + ",name=",
                 MapMXBean.class,
                 name -> new MapBean(management, readings, name));
+        gateways = new Group(
+                few,
+                "io.ngrid:type=Gateway" + node + ",name=",
+                GatewayMXBean.class,
+                name -> new GatewayBean(management, name));
         timer = new TaskTimer("ngrid-" + monitoring.status().node() + "-management");
     }
 
@@ -97,6 +105,8 @@ final class NodeBeans implements AutoCloseable {
         queues.update(status.queues().stream().map(NodeStatus.QueueView::name).toList());
         topics.update(status.topics().stream().map(NodeStatus.TopicView::name).toList());
         maps.update(status.maps().stream().map(NodeStatus.MapView::name).toList());
+        gateways.update(
+                monitoring.gateways().stream().map(GatewaySummary::protocol).toList());
     }
 
     /** The beans of one type, by the end of their object name. */
@@ -133,7 +143,8 @@ final class NodeBeans implements AutoCloseable {
         timer.close();
         synchronized (this) {
             closed = true;
-            List.of(maps, topics, queues, peers, clusterBean, nodeBean).forEach(group -> group.update(List.of()));
+            List.of(gateways, maps, topics, queues, peers, clusterBean, nodeBean)
+                    .forEach(group -> group.update(List.of()));
         }
         listeners.close();
     }

@@ -1,14 +1,18 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.management.ConnectionInfo;
 import io.ngrid.management.ConsumerInfo;
 import io.ngrid.management.ElementInfo;
 import io.ngrid.management.ElementPageInfo;
 import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LatencyInfo;
+import io.ngrid.management.LinkInfo;
 import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
 import io.ngrid.management.QueueInfo;
+import io.ngrid.spi.admin.ConnectionDetail;
+import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
@@ -91,7 +95,36 @@ final class OpenData {
                 consumer.node(),
                 plain(consumer.bundle()),
                 consumer.idleMillis(),
-                of(consumer.handling()));
+                of(consumer.handling()),
+                consumer.remote());
+    }
+
+    static ConnectionInfo of(ConnectionSummary connection) {
+        return new ConnectionInfo(
+                connection.id(),
+                plain(connection.clientId()),
+                plain(connection.user()),
+                plain(connection.remoteAddress()),
+                plain(connection.product()),
+                connection.ageMillis(),
+                connection.producers(),
+                connection.consumers(),
+                connection.browsers(),
+                connection.blockedProducers(),
+                connection.unsettled(),
+                connection.openTransactions());
+    }
+
+    static LinkInfo of(ConnectionDetail.Link link) {
+        return new LinkInfo(
+                link.role().name(),
+                plain(link.address()),
+                link.queue(),
+                link.topic(),
+                plain(link.selector()),
+                link.credit(),
+                link.unsettled(),
+                plain(link.blocked()));
     }
 
     static LockInfo of(LockView lock) {

@@ -3,6 +3,7 @@ package io.ngrid.management.service;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
+import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.settings.RefusedFiles;
@@ -31,6 +32,7 @@ final class Findings {
             List<QueueSummary> queues,
             Collection<NodeReport> currentReports,
             List<String> refusedFiles,
+            List<GatewaySummary> gateways,
             long nowMillis) {
         List<Finding> found = new ArrayList<>();
         cluster(status, found);
@@ -50,6 +52,9 @@ final class Findings {
                             ? "Correct its service properties, or its topic or queue. Publishers do not notice that it is missing."
                             : "Correct the file before the node restarts."));
         }
+        gateways.stream()
+                .filter(gateway -> !gateway.problem().isEmpty())
+                .forEach(gateway -> found.add(gateway(status.node().value(), gateway)));
         found.addAll(ResourceFindings.of(status.node().value(), status.applied().queueResources(), queues));
         Set<String> full = subscriptions(status, queues, found);
         // Without a leader nothing can be consumed, and a node without a report may have consumers.
@@ -169,7 +174,7 @@ final class Findings {
                     "no-consumer",
                     name,
                     "has no consumer and " + backlog + oldest,
-                    "Start the bundle that consumes it, or delete the queue if it is no longer needed."
+                    "Start the bundle or client that consumes it, or delete the queue if it is no longer needed."
                             + (topic.isEmpty()
                                     ? ""
                                     : " Until then, it keeps every matching publication of topic " + topic + ".")));
@@ -197,6 +202,16 @@ final class Findings {
                             + (topic.isEmpty() ? "offers" : "the publications of topic " + topic)
                             + " or drops its oldest elements."));
         }
+    }
+
+    private static Finding gateway(String node, GatewaySummary gateway) {
+        return new Finding(
+                Severity.WARNING,
+                "gateway",
+                Subject.NODE,
+                node,
+                "The " + gateway.protocol() + " gateway of " + node + " does not accept connections as configured.",
+                gateway.problem());
     }
 
     private static Finding overdue(String node, OverdueSingleton singleton) {

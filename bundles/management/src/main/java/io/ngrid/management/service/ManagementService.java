@@ -1,6 +1,8 @@
 package io.ngrid.management.service;
 
+import io.ngrid.api.ClientGateway;
 import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.Json;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
@@ -16,6 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Management} on a running node. */
@@ -24,6 +27,7 @@ public final class ManagementService implements Management, AutoCloseable {
 
     private final NodeView view;
     private final NodeMonitoring monitoring;
+    private final Gateways gateways = new Gateways();
     private final Json json = new JacksonJson();
     private final TaskTimer sampler;
 
@@ -41,8 +45,10 @@ public final class ManagementService implements Management, AutoCloseable {
     ManagementService(NodeView view, Supplier<List<String>> refusedFiles, @Nullable Path etc) {
         this.view = view;
         DuplicateKeys duplicates = new DuplicateKeys(etc);
-        monitoring = new NodeMonitoring(view, refusedFiles, duplicates, Clock.systemUTC());
-        String name = "ngrid-" + view.status().node() + "-sampler";
+        monitoring = new NodeMonitoring(view, refusedFiles, duplicates, gateways, Clock.systemUTC());
+        String node = view.status().node().value();
+        view.completeConsumers(measured -> RemoteConsumers.complete(node, measured, gateways.all()));
+        String name = "ngrid-" + node + "-sampler";
         sampler = new TaskTimer(name);
         repeat(monitoring::sample, QueueHistory.INTERVAL_SECONDS);
         repeat(duplicates::refresh, FILE_CHECK_SECONDS);
@@ -50,6 +56,20 @@ public final class ManagementService implements Management, AutoCloseable {
 
     private void repeat(Runnable task, long seconds) {
         sampler.repeat(TimeUnit.SECONDS.toNanos(seconds), task);
+    }
+
+    /**
+     * Shows a gateway and its clients until it is removed.
+     *
+     * @param bundle the symbolic name and ID of its bundle, as in {@code io.ngrid.amqp [57]}; empty outside Karaf
+     */
+    public void addGateway(ClientGateway gateway, String bundle) {
+        gateways.add(gateway, bundle);
+    }
+
+    /** Stops showing a gateway. */
+    public void removeGateway(ClientGateway gateway) {
+        gateways.remove(gateway);
     }
 
     @Override
@@ -73,6 +93,11 @@ public final class ManagementService implements Management, AutoCloseable {
     }
 
     @Override
+    public ConnectionOperations connections(Actor actor) {
+        return new ConnectionService(view.status().node().value(), gateways, new Audit(view::audit, actor));
+    }
+
+    @Override
     public MapOperations maps(Actor actor) {
         return new MapService(view, new Audit(view::audit, actor));
     }
@@ -85,6 +110,7 @@ public final class ManagementService implements Management, AutoCloseable {
     /** Stops sampling, and waits for the thread so that it does not outlive the bundle. */
     @Override
     public void close() {
+        view.completeConsumers(UnaryOperator.identity());
         sampler.close();
     }
 }

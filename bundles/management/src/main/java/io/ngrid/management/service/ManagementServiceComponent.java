@@ -1,16 +1,21 @@
 package io.ngrid.management.service;
 
+import io.ngrid.api.ClientGateway;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.view.NodeView;
 import java.nio.file.Path;
 import org.osgi.annotation.bundle.Capability;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Registers {@link Management} while a node is running. */
 @Component(
@@ -30,6 +35,17 @@ public final class ManagementServiceComponent {
         String etc = context.getProperty("karaf.etc");
         service = new ManagementService(view, () -> RefusedFiles.reasons(context), etc == null ? null : Path.of(etc));
         registration = context.registerService(Management.class, service, null);
+    }
+
+    /** Shows a gateway. The node names the bundle in the same way when it reports the gateway's receives. */
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    public void bindGateway(ClientGateway gateway, ServiceReference<ClientGateway> reference) {
+        Bundle bundle = reference.getBundle(); // null once the service is unregistered
+        service.addGateway(gateway, bundle == null ? "" : bundle.getSymbolicName() + " [" + bundle.getBundleId() + "]");
+    }
+
+    void unbindGateway(ClientGateway gateway) {
+        service.removeGateway(gateway);
     }
 
     /** Unregisters the service before closing it. */

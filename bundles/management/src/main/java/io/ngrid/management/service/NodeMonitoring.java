@@ -2,6 +2,7 @@ package io.ngrid.management.service;
 
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
@@ -17,9 +18,11 @@ import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements {@link Monitoring} from the node's published status and its peers' reports. */
@@ -29,13 +32,20 @@ final class NodeMonitoring implements Monitoring {
     private final NodeView view;
     private final Supplier<List<String>> refusedFiles;
     private final DuplicateKeys duplicateKeys;
+    private final Gateways gateways;
     private final Clock clock;
     private final QueueHistory history = new QueueHistory();
 
-    NodeMonitoring(NodeView view, Supplier<List<String>> refusedFiles, DuplicateKeys duplicateKeys, Clock clock) {
+    NodeMonitoring(
+            NodeView view,
+            Supplier<List<String>> refusedFiles,
+            DuplicateKeys duplicateKeys,
+            Gateways gateways,
+            Clock clock) {
         this.view = view;
         this.refusedFiles = refusedFiles;
         this.duplicateKeys = duplicateKeys;
+        this.gateways = gateways;
         this.clock = clock;
     }
 
@@ -59,8 +69,16 @@ final class NodeMonitoring implements Monitoring {
         List<String> refused = refusedFiles();
         HealthCheck files = new HealthCheck(
                 refused.isEmpty(), "files", refused.isEmpty() ? "accepted" : String.join("; ", refused));
-        return Stream.concat(HealthCheck.of(status()).stream(), Stream.of(files))
-                .toList();
+        List<HealthCheck> checks = new ArrayList<>(HealthCheck.of(status()));
+        checks.add(files);
+        List<GatewaySummary> all = gateways();
+        if (!all.isEmpty()) {
+            checks.add(new HealthCheck(
+                    all.stream().allMatch(gateway -> gateway.problem().isEmpty()),
+                    "gateways",
+                    all.stream().map(GatewaySummary::describe).collect(Collectors.joining("; "))));
+        }
+        return List.copyOf(checks);
     }
 
     /** Like {@link NGridNode#canServe}: a cluster that rejects writes for lack of space must stay reachable, so that consumers can drain it. */
@@ -105,6 +123,7 @@ final class NodeMonitoring implements Monitoring {
                 Summaries.queues(status, Summaries.consumers(status, reports)),
                 Summaries.currentReports(status, reports).values(),
                 refusedFiles(),
+                gateways(),
                 clock.millis());
     }
 
@@ -129,6 +148,11 @@ final class NodeMonitoring implements Monitoring {
     public List<TopicSummary> topics() {
         NodeStatus status = status();
         return Summaries.topics(status, Summaries.consumers(status, view.reports()));
+    }
+
+    @Override
+    public List<GatewaySummary> gateways() {
+        return gateways.summaries();
     }
 
     @Override

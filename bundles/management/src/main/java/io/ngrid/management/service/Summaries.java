@@ -178,7 +178,11 @@ final class Summaries {
                 report.diskFreeBytes(),
                 report.diskTotalBytes(),
                 report.certificateExpiryMillis(),
-                report.consumers().size());
+                count(report.consumers()));
+    }
+
+    private static int count(List<ConsumerReport> consumers) {
+        return consumers.stream().mapToInt(ConsumerReport::count).sum();
     }
 
     static List<ConsumerReport> consumers(NodeStatus status, List<NodeReport> reports) {
@@ -265,7 +269,7 @@ final class Summaries {
                 queue.offeredPerSecond(),
                 queue.takenPerSecond(),
                 deliveries.oldestMillis(),
-                consumers.size(),
+                count(consumers),
                 consumers.stream()
                         .mapToLong(consumer -> consumer.handling().p99Micros())
                         .max()

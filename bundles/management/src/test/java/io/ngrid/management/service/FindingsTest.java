@@ -271,6 +271,7 @@ class FindingsTest {
                 Summaries.queues(status, Summaries.consumers(status, all)),
                 Summaries.currentReports(status, all).values(),
                 List.of(),
+                List.of(),
                 NOW);
     }
 

@@ -23,6 +23,7 @@ import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
@@ -42,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
@@ -217,6 +219,11 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     @Override
     public List<NodeReport> reports() {
         return parts.management.reports();
+    }
+
+    @Override
+    public void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {
+        parts.management.completeConsumers(completion);
     }
 
     @Override

@@ -22,6 +22,14 @@ public interface Management {
     default TopicOperations topics(Actor actor) {
         throw new UnsupportedOperationException("topics");
     }
+    /**
+     * Operations on the connections of clients to this node.
+     *
+     * @since 1.5
+     */
+    default ConnectionOperations connections(Actor actor) {
+        throw new UnsupportedOperationException("connections");
+    }
     /** Operations on maps. */
     MapOperations maps(Actor actor);
     /** The JSON form of the results. */

@@ -14,7 +14,7 @@ public interface Monitoring {
     NodeStatus status();
     /** See {@link io.ngrid.spi.view.NodeView#statusNow}. Later calls of the other methods are at least as recent. */
     NodeStatus statusNow();
-    /** The health checks, always in the same order. */
+    /** The health checks, always in the same order. That of the gateways exists only if the node has one. */
     List<HealthCheck> checks();
     /** The checks that determine whether this node can serve calls. Dead letters are not among them. */
     List<HealthCheck> readiness();
@@ -42,6 +42,14 @@ public interface Monitoring {
      * @since 1.5
      */
     default List<TopicSummary> topics() {
+        return List.of();
+    }
+    /**
+     * This node's gateways by protocol.
+     *
+     * @since 1.5
+     */
+    default List<GatewaySummary> gateways() {
         return List.of();
     }
     /** All maps by name. */

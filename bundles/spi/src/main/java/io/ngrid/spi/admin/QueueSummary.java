@@ -6,7 +6,7 @@ package io.ngrid.spi.admin;
  * @param source the queue whose dead letters it holds; empty for other queues
  * @param capacity -1 if unlimited
  * @param oldestMillis the age of the oldest element; 0 if there is none
- * @param consumers the number of bundles, on all nodes, that consume from it
+ * @param consumers the number of bundles and remote consumers, on all nodes, that consume from it
  * @param handlingP99Micros the highest 99th percentile of handling time among them
  * @param topic the topic that it subscribes to, or empty
  * @param filter the publications that enter it; empty if it has no filter

@@ -1,11 +1,21 @@
 package io.ngrid.spi.view;
 
 /**
- * The consumers of one queue in one bundle on one node.
+ * The consumers of one queue in one bundle, or behind one gateway, on one node.
  *
- * @param bundle the bundle's symbolic name and ID; empty in plain Java
- *
- * @param idleMillis the time since it last took an element or asked for one
+ * @param bundle the bundle's symbolic name and ID, which is empty in plain Java; or a description of the gateway's clients
+ * @param idleMillis the time since it last took an element or asked for one; -1 if unknown
  * @param handling the time from the call of a listener, or else from the receive, until the delivery is settled
+ * @param remote the number of consumers behind the gateway; 0 for a bundle
  */
-public record ConsumerReport(String queue, String node, String bundle, long idleMillis, Latency handling) {}
+public record ConsumerReport(String queue, String node, String bundle, long idleMillis, Latency handling, int remote) {
+    /** Creates the report of a bundle. */
+    public ConsumerReport(String queue, String node, String bundle, long idleMillis, Latency handling) {
+        this(queue, node, bundle, idleMillis, handling, 0);
+    }
+
+    /** The number of consumers that it stands for. A bundle counts as one. */
+    public int count() {
+        return Math.max(1, remote);
+    }
+}

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,6 +203,14 @@ public interface NodeView {
     default List<NodeReport> reports() {
         return List.of();
     }
+
+    /**
+     * Sets the function that completes this node's consumers with those behind its gateways, before it reports them.
+     *
+     * @param completion is called once a second on a thread of the node, and must neither block nor throw
+     * @since 1.5
+     */
+    default void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {}
 
     /**
      * This node's latency distributions since it started. Does not block.

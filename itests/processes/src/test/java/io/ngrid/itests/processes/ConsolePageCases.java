@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.itests.processes.planted.Planter;
+import io.ngrid.testkit.GatewayBundle;
 import io.ngrid.testkit.SingletonBundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -178,6 +179,51 @@ abstract class ConsolePageCases {
     }
 
     @Test
+    void anAdminFindsAndClosesOneOfManyConnections(@TempDir Path directory) throws IOException {
+        String ids = "table[aria-label=Connections] tbody td:first-child";
+        Path bundle = Files.write(directory.resolve("gateway.jar"), GatewayBundle.of("page-gateway"));
+        KarafInstance node = cluster.follower();
+        createQueue(GatewayBundle.QUEUE);
+        open("admin", "/connections");
+        page.shows("h1", "Connections");
+        KarafNodes.shell(node, "bundle:install -s " + bundle.toUri());
+        try {
+            page.shows("main", "The port is busy.", "of 10,000", GatewayBundle.MARKUP);
+            assertThat(page.texts(ids)).hasSize(50);
+            assertThat(page.texts(".injected")).isEmpty();
+            page.click("Next");
+            page.shows(ids, "fake-51", "fake-100");
+            page.go("/connections?page=999");
+            page.shows(ids, "fake-10000");
+            page.type("Filter by client, user or address", "client-7777");
+            page.lists(ids, "fake-7777");
+
+            page.go("/queues/" + GatewayBundle.QUEUE);
+            page.shows("main", "9,999 consumers");
+            page.shows("table[aria-label=Consumers]", "fake consumers: client-10,");
+
+            page.go("/connections?destination=full");
+            page.lists(ids, "fake-1");
+            page.click("fake-1");
+            page.shows("table[aria-label=Links]", "Blocked: queue full is full", GatewayBundle.MARKUP);
+            assertThat(page.texts(".injected")).isEmpty();
+            page.click("Close connection");
+            page.shows("dialog", "user alice");
+            page.click("Close connection");
+            page.shows("main", "of 9,999");
+
+            assertThat(KarafNodes.shell(node, "ngrid:connection-close --force fake-2"))
+                    .contains("client-2");
+            assertThat(KarafNodes.shell(node, "ngrid:connection-list --max 1")).contains("fake-3");
+        } finally {
+            KarafNodes.shell(node, "bundle:uninstall page-gateway");
+        }
+        eventually("the gateway is gone")
+                .until(() -> !String.join("", page.texts("main")).contains("fake-3"));
+        api().post("queue/delete", "queue", GatewayBundle.QUEUE);
+    }
+
+    @Test
     void anOperatorFindsDeadLettersAndFixesSingleElements(@TempDir Path directory) throws IOException {
         String target = createQueue("page-target");
         KarafInstance node = cluster.follower();
@@ -319,7 +365,7 @@ abstract class ConsolePageCases {
         open("admin", "/");
         page.browser().manage().window().setSize(new Dimension(390, 800));
         try {
-            for (String view : List.of("Nodes", "Queues", "Topics", "Maps", "Events")) {
+            for (String view : List.of("Nodes", "Queues", "Topics", "Maps", "Connections", "Events")) {
                 page.click(view);
                 page.lists("h1", view);
                 assertFits();

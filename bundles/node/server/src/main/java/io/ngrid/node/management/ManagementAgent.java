@@ -11,6 +11,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final TaskTimer exchange;
     private final TaskTimer disk;
     private volatile boolean started;
+    private volatile UnaryOperator<List<ConsumerReport>> consumerCompletion = UnaryOperator.identity();
     private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> eventsSentNanos = new HashMap<>();
     private final AtomicLong eventIds =
@@ -155,6 +158,11 @@ public final class ManagementAgent implements AutoCloseable {
                 .toList();
     }
 
+    /** See {@link NodeView#completeConsumers}. */
+    public void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {
+        consumerCompletion = completion;
+    }
+
     public List<LatencyHistogram> histograms() {
         return Stream.concat(engine.meters().histograms().stream(), consumers.histograms().stream())
                 .toList();
@@ -183,7 +191,9 @@ public final class ManagementAgent implements AutoCloseable {
                 freeBytes,
                 totalBytes,
                 engine.certificateExpiryMillis(),
-                consumers.report(self, now),
+                consumerCompletion.apply(consumers.report(self, now)).stream()
+                        .limit(Consumers.MAX_REPORTED)
+                        .toList(),
                 overdueSingletons.get());
         reports.put(status.node(), new Received(report, now));
         Set<NodeId> known =

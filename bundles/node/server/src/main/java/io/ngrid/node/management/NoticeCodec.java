@@ -9,6 +9,8 @@ import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -86,40 +88,64 @@ final class NoticeCodec {
             out.varint(consumer.idleMillis());
             write(out, consumer.handling());
         }
-        if (!report.overdueSingletons().isEmpty()) { // releases before 1.5 neither write nor read this field
+        // Releases before 1.5 neither write nor read the remaining fields.
+        boolean remote = report.consumers().stream().anyMatch(consumer -> consumer.remote() > 0);
+        if (remote || !report.overdueSingletons().isEmpty()) {
             out.varint(report.overdueSingletons().size());
             for (OverdueSingleton singleton : report.overdueSingletons()) {
                 out.string(singleton.name());
                 out.varint(singleton.stoppingMillis());
             }
         }
+        if (remote) {
+            report.consumers().forEach(consumer -> out.varint(consumer.remote()));
+        }
     }
 
     private static Notice.Report report(ByteReader in) {
         long digest = in.fixed();
         String node = in.string();
+        NodeState state = NodeState.valueOf(in.string());
+        String reason = in.string();
+        Latency writes = latency(in);
+        Latency reads = latency(in);
+        Latency fsyncs = latency(in);
+        Map<String, Latency> acks = acks(in);
+        long lagEntries = in.varint();
+        long freeBytes = in.varint();
+        long totalBytes = in.varint();
+        long expiryMillis = in.varint();
+        List<ConsumerReport> consumers = in.list(
+                in.varint(),
+                each -> new ConsumerReport(each.string(), node, each.string(), each.varint(), latency(each)));
+        List<OverdueSingleton> overdue = in.list(
+                in.remaining() == 0 ? 0 : in.varint(), each -> new OverdueSingleton(each.string(), each.varint()));
         return new Notice.Report(
                 new NodeReport(
                         node,
                         0,
-                        NodeState.valueOf(in.string()),
-                        in.string(),
-                        latency(in),
-                        latency(in),
-                        latency(in),
-                        acks(in),
-                        in.varint(),
-                        in.varint(),
-                        in.varint(),
-                        in.varint(),
-                        in.list(
-                                in.varint(),
-                                each -> new ConsumerReport(
-                                        each.string(), node, each.string(), each.varint(), latency(each))),
-                        in.list(
-                                in.remaining() == 0 ? 0 : in.varint(),
-                                each -> new OverdueSingleton(each.string(), each.varint()))),
+                        state,
+                        reason,
+                        writes,
+                        reads,
+                        fsyncs,
+                        acks,
+                        lagEntries,
+                        freeBytes,
+                        totalBytes,
+                        expiryMillis,
+                        in.remaining() == 0 ? consumers : withRemoteCounts(consumers, in),
+                        overdue),
                 digest);
+    }
+
+    private static List<ConsumerReport> withRemoteCounts(List<ConsumerReport> consumers, ByteReader in) {
+        List<ConsumerReport> counted = new ArrayList<>();
+        for (ConsumerReport each : consumers) {
+            counted.add(new ConsumerReport(
+                    each.queue(), each.node(), each.bundle(), each.idleMillis(), each.handling(), (int) in.varint()));
+        }
+        return List.copyOf(counted);
     }
 
     private static Map<String, Latency> acks(ByteReader in) {

@@ -116,11 +116,30 @@ class EventLogTest {
         assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
     }
 
+    @Test
+    void countsOfRemoteConsumersAreAppendedToAReport() {
+        ConsumerReport local = new ConsumerReport("q", "n", "shop [7]", 1, Latency.NONE);
+        ConsumerReport uncounted = new ConsumerReport("q", "n", "clients", -1, Latency.NONE);
+        ConsumerReport counted = new ConsumerReport("q", "n", "clients", -1, Latency.NONE, 300);
+        for (List<OverdueSingleton> overdue :
+                List.of(List.<OverdueSingleton>of(), List.of(new OverdueSingleton("job", 1)))) {
+            Notice with = report(List.of(local, counted), overdue);
+
+            assertThat(NoticeCodec.encode(with))
+                    .startsWith(NoticeCodec.encode(report(List.of(local, uncounted), overdue)));
+            assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+        }
+    }
+
     private static Notice report(List<OverdueSingleton> overdue) {
+        return report(List.of(), overdue);
+    }
+
+    private static Notice report(List<ConsumerReport> consumers, List<OverdueSingleton> overdue) {
         Latency none = Latency.NONE;
         return new Notice.Report(
                 new NodeReport(
-                        "n", 0, NodeState.LEADER, "", none, none, none, Map.of(), 0, 0, 0, 0, List.of(), overdue),
+                        "n", 0, NodeState.LEADER, "", none, none, none, Map.of(), 0, 0, 0, 0, consumers, overdue),
                 1);
     }
 

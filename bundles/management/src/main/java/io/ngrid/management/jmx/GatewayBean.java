@@ -1,0 +1,177 @@
+package io.ngrid.management.jmx;
+
+import io.ngrid.management.ConnectionInfo;
+import io.ngrid.management.GatewayMXBean;
+import io.ngrid.management.LinkInfo;
+import io.ngrid.spi.admin.ConnectionDetail;
+import io.ngrid.spi.admin.ConnectionOperations;
+import io.ngrid.spi.admin.ConnectionSummary;
+import io.ngrid.spi.admin.GatewaySummary;
+import io.ngrid.spi.admin.Management;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The MXBean of a gateway. Nothing in it blocks. */
+final class GatewayBean extends DescribedMBean implements GatewayMXBean {
+    private static final int MAX_SHOWN = 100;
+
+    private final Management management;
+    private final String protocol;
+
+    GatewayBean(Management management, String protocol) {
+        super(GatewayMXBean.class);
+        this.management = management;
+        this.protocol = protocol;
+    }
+
+    private GatewaySummary summary() {
+        return management.monitoring().gateways().stream()
+                .filter(gateway -> gateway.protocol().equals(protocol))
+                .findAny()
+                .orElseThrow(() -> new IllegalStateException("the " + protocol + " gateway has stopped"));
+    }
+
+    private ConnectionOperations connections() {
+        return management.connections(Caller.actor());
+    }
+
+    private List<ConnectionSummary> matching(String text) {
+        return connections().list(text.strip(), "").stream()
+                .filter(connection -> connection.id().startsWith(protocol + "-"))
+                .toList();
+    }
+
+    @Override
+    public String getEndpoint() {
+        return OpenData.plain(summary().endpoint());
+    }
+
+    @Override
+    public boolean isTls() {
+        return summary().tls();
+    }
+
+    @Override
+    public String getProblem() {
+        return OpenData.plain(summary().problem());
+    }
+
+    @Override
+    public int getConnectionCount() {
+        return summary().connections();
+    }
+
+    @Override
+    public int getProducerCount() {
+        return summary().producers();
+    }
+
+    @Override
+    public int getConsumerCount() {
+        return summary().consumers();
+    }
+
+    @Override
+    public int getBrowserCount() {
+        return summary().browsers();
+    }
+
+    @Override
+    public int getBlockedProducerCount() {
+        return summary().blockedProducers();
+    }
+
+    @Override
+    public long getUnsettledMessages() {
+        return summary().unsettled();
+    }
+
+    @Override
+    public int getOpenTransactions() {
+        return summary().openTransactions();
+    }
+
+    @Override
+    public long getConnectionsAccepted() {
+        return summary().connectionsAccepted();
+    }
+
+    @Override
+    public long getConnectionsRefused() {
+        return summary().connectionsRefused();
+    }
+
+    @Override
+    public long getLoginsFailed() {
+        return summary().loginsFailed();
+    }
+
+    @Override
+    public long getMessagesIn() {
+        return summary().messagesIn();
+    }
+
+    @Override
+    public long getMessagesOut() {
+        return summary().messagesOut();
+    }
+
+    @Override
+    public long getMessagesRejected() {
+        return summary().messagesRejected();
+    }
+
+    @Override
+    public long getCommits() {
+        return summary().commits();
+    }
+
+    @Override
+    public long getRollbacks() {
+        return summary().rollbacks();
+    }
+
+    @Override
+    public String findConnections(String text) {
+        return operation(() -> {
+            List<ConnectionSummary> all = matching(text);
+            List<String> lines = new ArrayList<>();
+            all.stream().limit(MAX_SHOWN).forEach(connection -> lines.add(Lines.of(connection)));
+            if (all.size() > MAX_SHOWN) {
+                lines.add("and " + Lines.count(all.size() - MAX_SHOWN, "other connection"));
+            }
+            return Dialog.of(lines);
+        });
+    }
+
+    @Override
+    public String showConnection(String id) {
+        return operation(() -> {
+            ConnectionDetail detail = connections().detail(id.strip());
+            List<String> lines = new ArrayList<>(List.of(Lines.of(detail.connection())));
+            detail.links().forEach(link -> lines.add(Lines.of(link)));
+            return Dialog.of(lines);
+        });
+    }
+
+    @Override
+    public List<ConnectionInfo> readConnections(String text, int max) {
+        if (max < 1) {
+            throw new IllegalArgumentException("max " + max + " is not allowed; allowed: 1 or more");
+        }
+        return operation(
+                () -> matching(text).stream().limit(max).map(OpenData::of).toList());
+    }
+
+    @Override
+    public List<LinkInfo> readLinks(String id) {
+        return operation(() -> connections().detail(id.strip()).links().stream()
+                .map(OpenData::of)
+                .toList());
+    }
+
+    @Override
+    public String closeConnection(String id) {
+        return operation(() -> connections().close(id.strip()));
+    }
+}

@@ -1,0 +1,33 @@
+package io.ngrid.management.service;
+
+import io.ngrid.api.ClientLink;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Sums up the links of a connection or a gateway. */
+final class LinkCounts {
+    private final Map<ClientLink.Role, Integer> byRole = new EnumMap<>(ClientLink.Role.class);
+    private int blocked;
+    private long unsettled;
+
+    void add(List<ClientLink> links) {
+        for (ClientLink link : links) {
+            byRole.merge(link.role(), 1, Integer::sum);
+            blocked += link.blocked().isEmpty() ? 0 : 1;
+            unsettled += link.unsettled();
+        }
+    }
+
+    int of(ClientLink.Role role) {
+        return byRole.getOrDefault(role, 0);
+    }
+
+    int blocked() {
+        return blocked;
+    }
+
+    long unsettled() {
+        return unsettled;
+    }
+}

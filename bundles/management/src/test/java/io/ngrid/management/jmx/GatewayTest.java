@@ -1,0 +1,230 @@
+package io.ngrid.management.jmx;
+
+import static io.ngrid.testkit.FakeGateway.blockedProducer;
+import static io.ngrid.testkit.FakeGateway.consumer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Durability;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.management.ClusterMXBean;
+import io.ngrid.management.ConnectionInfo;
+import io.ngrid.management.ConsumerInfo;
+import io.ngrid.management.GatewayMXBean;
+import io.ngrid.management.LinkInfo;
+import io.ngrid.management.service.ManagementService;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.FakeGateway;
+import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.management.JMException;
+import javax.management.JMX;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A gateway on the first of two real nodes, through the management service and an MBean server. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class GatewayTest {
+    private static final String NAME = "io.ngrid:type=Gateway,node=node-0,name=fake";
+
+    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
+    private final List<NGridNode> nodes = new ArrayList<>();
+    private final List<ManagementService> services = new ArrayList<>();
+    private NodeBeans beans;
+    private FakeGateway gateway;
+    private GatewayMXBean bean;
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        int[] ports = Ports.free(2);
+        for (int i = 0; i < 2; i++) {
+            nodes.add(NGridNodes.start(Timeouts.config()
+                    .nodeId("node-" + i)
+                    .port(ports[i])
+                    .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
+                    .durability(Durability.OS)
+                    .dataDirectory(directory.resolve("node-" + i))
+                    .build()));
+            services.add(new ManagementService((NodeView) nodes.get(i), List::of));
+        }
+        ServerRegistry registry = new ServerRegistry();
+        registry.add(server);
+        beans = new NodeBeans(services.get(0), registry, registry);
+        await().atMost(Timeouts.HANG).until(() -> nodes.stream().allMatch(NGridNode::canServe));
+    }
+
+    @BeforeEach
+    void addGateway() throws JMException {
+        gateway = new FakeGateway();
+        services.get(0).addGateway(gateway, "server [9]");
+        beans.refresh();
+        bean = JMX.newMXBeanProxy(server, new ObjectName(NAME), GatewayMXBean.class);
+    }
+
+    @AfterEach
+    void removeGateway() {
+        services.get(0).removeGateway(gateway);
+    }
+
+    @AfterAll
+    void stop() {
+        beans.close();
+        services.forEach(ManagementService::close);
+        nodes.forEach(NGridNode::close);
+    }
+
+    private Monitoring monitoring(int node) {
+        return services.get(node).monitoring();
+    }
+
+    private List<Integer> consumersOfOrders(int node) {
+        return monitoring(node).queues().stream()
+                .filter(queue -> queue.name().equals("orders"))
+                .map(QueueSummary::consumers)
+                .toList();
+    }
+
+    @Test
+    void otherNodesCountConsumersThatHaveNeverReceived() throws JMException {
+        nodes.get(0).createQueue(QueueSettings.of("orders", "string"));
+        gateway.connect("shop", consumer("orders"), consumer("orders"));
+
+        await().atMost(Timeouts.HANG).until(() -> consumersOfOrders(1), List.of(2)::equals);
+        assertThat(monitoring(1).nodes().get(0).consumers()).isEqualTo(2);
+        ClusterMXBean cluster =
+                JMX.newMXBeanProxy(server, new ObjectName("io.ngrid:type=Cluster,node=node-0"), ClusterMXBean.class);
+        assertThat(cluster.getConsumers()).containsExactly("orders: 2 fake consumers: shop on node-0");
+        assertThat(cluster.getConsumerData()).extracting(ConsumerInfo::remote).containsExactly(2);
+
+        removeGateway();
+        await().atMost(Timeouts.HANG).until(() -> consumersOfOrders(1), List.of(0)::equals);
+    }
+
+    @Test
+    void problemIsAFindingAndFailsACheckButNotReadiness() {
+        assertThat(monitoring(0).checks())
+                .last()
+                .hasToString("OK   gateways fake at 127.0.0.1:5672 with TLS, 0 connections");
+        assertThat(monitoring(0).findings()).extracting(Finding::code).doesNotContain("gateway");
+
+        gateway.problem("The port is busy.");
+
+        assertThat(bean.getProblem()).isEqualTo("The port is busy.");
+        assertThat(monitoring(0).checks())
+                .last()
+                .hasToString("FAIL gateways fake at 127.0.0.1:5672 with TLS: The port is busy.");
+        assertThat(monitoring(0).findings())
+                .filteredOn(finding -> finding.code().equals("gateway"))
+                .extracting(Finding::advice)
+                .containsExactly("The port is busy.");
+        assertThat(monitoring(0).readiness()).allMatch(HealthCheck::ok);
+    }
+
+    @Test
+    void nothingRemainsOfAGatewayThatHasStopped() throws JMException {
+        removeGateway();
+        beans.refresh();
+
+        assertThat(server.isRegistered(new ObjectName(NAME))).isFalse();
+        assertThat(monitoring(0).gateways()).isEmpty();
+        assertThat(monitoring(0).checks()).extracting(HealthCheck::name).doesNotContain("gateways");
+    }
+
+    @Test
+    void attributesSumUpTheConnections() {
+        gateway.connect("a", consumer("q"), blockedProducer("q"));
+        gateway.connect("b", consumer("q"));
+
+        assertThat(List.of(
+                        bean.getConnectionCount(),
+                        bean.getProducerCount(),
+                        bean.getBlockedProducerCount(),
+                        bean.getConsumerCount(),
+                        bean.getBrowserCount(),
+                        bean.getOpenTransactions()))
+                .containsExactly(2, 1, 1, 2, 0, 2);
+        assertThat(List.of(
+                        bean.getUnsettledMessages(),
+                        bean.getConnectionsAccepted(),
+                        bean.getConnectionsRefused(),
+                        bean.getLoginsFailed(),
+                        bean.getMessagesIn(),
+                        bean.getMessagesOut(),
+                        bean.getMessagesRejected(),
+                        bean.getCommits(),
+                        bean.getRollbacks()))
+                .containsExactly(11L, 101L, 102L, 103L, 104L, 105L, 106L, 107L, 108L);
+    }
+
+    @Test
+    void textOfAClientStaysText() {
+        String id = gateway.connect("<html>\n" + "x".repeat(500), consumer("q").withSelector("<html>\u001b"));
+
+        assertThat(bean.readConnections("", 1).get(0).clientId())
+                .startsWith(" <html>\\nx")
+                .hasSizeLessThan(210);
+        assertThat(bean.readLinks(id))
+                .containsExactly(new LinkInfo("CONSUMER", "q", "q", "", " <html>\\u001b", 997, 3, ""));
+        assertThat(bean.showConnection(id))
+                .startsWith(id + ": user alice")
+                .contains("consumer: q; queue q")
+                .doesNotContain("\u001b");
+    }
+
+    @Test
+    void listsOfManyConnectionsAreBoundedAndOldestFirst() {
+        for (int i = 1; i <= 10_000; i++) {
+            gateway.connect("Client-" + i, consumer("q"));
+        }
+
+        assertThat(bean.readConnections("", 11))
+                .extracting(ConnectionInfo::id)
+                .hasSize(11)
+                .endsWith("fake-9", "fake-10", "fake-11");
+        assertThat(bean.readConnections("client-9999", 11))
+                .extracting(ConnectionInfo::id)
+                .containsExactly("fake-9999");
+        assertThat(bean.findConnections(""))
+                .contains("fake-100:")
+                .doesNotContain("fake-101:")
+                .endsWith("and 9,900 other connections");
+        assertThatThrownBy(() -> bean.readConnections("", 0)).hasMessageContaining("allowed: 1 or more");
+    }
+
+    @Test
+    void closingAConnectionIsAuditedAndLeavesTheOthers() {
+        String closed = gateway.connect("a");
+        String kept = gateway.connect("b");
+
+        assertThat(bean.closeConnection(closed))
+                .isEqualTo("closing the connection of user alice from 127.0.0.1:40001 with client ID a");
+        assertThat(bean.readConnections("", 9)).extracting(ConnectionInfo::id).containsExactly(kept);
+        assertThatThrownBy(() -> bean.closeConnection(closed))
+                .isExactlyInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("there is no connection fake-1 on node-0");
+        assertThat(monitoring(0).events(1_000))
+                .filteredOn(event -> event.action().equals("connection-close")
+                        && event.target().equals(closed))
+                .extracting(ClusterEvent::succeeded)
+                .containsExactlyInAnyOrder(true, false);
+    }
+}

@@ -1,0 +1,30 @@
+package io.ngrid.spi.admin;
+
+import java.util.Comparator;
+
+/**
+ * The current figures of a client's connection to this node. Text that the client chooses is escaped and truncated.
+ *
+ * @param id the gateway's protocol and the number of the connection, such as {@code amqp-17}
+ * @param blockedProducers the producers whose messages have to wait
+ * @param unsettled the messages in either direction that have no outcome yet
+ * @since 1.5
+ */
+public record ConnectionSummary(
+        String id,
+        String clientId,
+        String user,
+        String remoteAddress,
+        String product,
+        long ageMillis,
+        int producers,
+        int consumers,
+        int browsers,
+        int blockedProducers,
+        long unsettled,
+        int openTransactions) {
+    /** Orders the connections of a gateway by their numbers, so that the oldest is first. */
+    public static final Comparator<ConnectionSummary> BY_ID = Comparator.<ConnectionSummary>comparingInt(
+                    connection -> connection.id().length())
+            .thenComparing(ConnectionSummary::id);
+}
