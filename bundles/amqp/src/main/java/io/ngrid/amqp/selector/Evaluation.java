@@ -1,0 +1,61 @@
+package io.ngrid.amqp.selector;
+
+import io.ngrid.amqp.message.Message;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The evaluation of one selector for one message. */
+final class Evaluation {
+    private static final Pattern INTEGER = Pattern.compile("[+-]?\\d{1,18}");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?\\d++(\\.\\d++)?([eE][+-]?\\d++)?");
+    private static final int MAX_NUMBER_LENGTH = 40;
+
+    private final Message message;
+    private int steps;
+
+    Evaluation(Message message) {
+        this.message = message;
+    }
+
+    /** A property, with the AMQP types that selectors lack converted to the nearest that they have. */
+    @Nullable
+    Object property(String name) {
+        Object value = message.property(name);
+        if (value instanceof BigInteger number) {
+            return number.bitLength() < Long.SIZE ? (Object) number.longValue() : (Object) number.doubleValue();
+        }
+        if (value instanceof Instant time) {
+            return time.toEpochMilli();
+        }
+        return value instanceof UUID ? value.toString() : value;
+    }
+
+    /** The value as a number, or null. Text is one only in a header of an element, which cannot have another type. */
+    @Nullable
+    Number number(@Nullable Object value) {
+        if (value instanceof String text && message.isUntyped() && text.length() <= MAX_NUMBER_LENGTH) {
+            if (INTEGER.matcher(text).matches()) {
+                return Long.valueOf(text);
+            }
+            return DECIMAL.matcher(text).matches() ? Double.valueOf(text) : null;
+        }
+        return value instanceof Number number ? number : null;
+    }
+
+    /** Like {@link #number}, for a boolean. */
+    @Nullable
+    Boolean truth(@Nullable Object value) {
+        if (message.isUntyped() && ("true".equals(value) || "false".equals(value))) {
+            return value.equals("true");
+        }
+        return value instanceof Boolean truth ? truth : null;
+    }
+
+    /** Counts a step of a {@code LIKE} condition, and returns whether it is within the limit. */
+    boolean step() {
+        return ++steps <= Selector.MAX_LIKE_STEPS;
+    }
+}

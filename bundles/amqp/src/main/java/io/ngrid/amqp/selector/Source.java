@@ -1,0 +1,150 @@
+package io.ngrid.amqp.selector;
+
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.AND;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.BETWEEN;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.EOF;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.ESCAPE;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.IN;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.IS;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.LIKE;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.NOT;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.OR;
+import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.STRING_LITERAL;
+
+import io.ngrid.api.Printable;
+import java.io.StringReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import shaded.io.ngrid.qpid.selector.filter.Expression;
+import shaded.io.ngrid.qpid.selector.parser.ParseException;
+import shaded.io.ngrid.qpid.selector.parser.SelectorParserImpl;
+import shaded.io.ngrid.qpid.selector.parser.Token;
+import shaded.io.ngrid.qpid.selector.parser.TokenMgrError;
+
+/**
+ * Prepares the text of a selector for the parser. It enforces the limits before anything recurses, takes out the patterns of {@code LIKE}, and
+ * puts the operand of {@code NOT} in parentheses, because the parser reads {@code NOT a = 1} as {@code (NOT a) = 1}. Every problem is an
+ * {@link IllegalArgumentException}.
+ */
+final class Source {
+    private static final Set<String> SYMBOLS = Set.of("=", "<>", "<", "<=", ">", ">=", "+", "-", "*", "/", "%");
+    private static final Set<Integer> WORDS = Set.of(NOT, AND, OR, BETWEEN, LIKE, IN, IS);
+
+    /** A construct whose end is still to come. */
+    private enum Open {
+        PARENTHESIS,
+        NEGATION,
+        RANGE
+    }
+
+    private final List<Token> tokens = new ArrayList<>();
+    private final List<Like> likes = new ArrayList<>();
+    private final Deque<Open> open = new ArrayDeque<>();
+    private final StringBuilder prepared = new StringBuilder();
+    private int operators;
+
+    Source(String text) {
+        if (text.length() > Selector.MAX_LENGTH) {
+            throw new IllegalArgumentException("it has more than " + Selector.MAX_LENGTH + " characters");
+        }
+        // The final line break ends a comment.
+        SelectorParserImpl lexer = new SelectorParserImpl(new StringReader(text + "\n"));
+        try {
+            for (Token token = lexer.getNextToken(); token.kind != EOF; token = lexer.getNextToken()) {
+                tokens.add(token);
+            }
+        } catch (TokenMgrError e) {
+            throw new IllegalArgumentException(
+                    "it has an unexpected character or an unclosed quote. Put a name with special characters in double quotes", e);
+        }
+        int next = 0;
+        while (next < tokens.size()) {
+            next = copy(next);
+        }
+        endNegations();
+    }
+
+    /** The patterns, from left to right. */
+    List<Like> likes() {
+        return likes;
+    }
+
+    Expression parse() {
+        try {
+            return new SelectorParserImpl(new StringReader(prepared.toString())).JmsSelector();
+        } catch (ParseException | RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "it is not a condition in the syntax of JMS" + (e.getMessage() == null ? "" : " (" + Printable.value(e.getMessage()) + ")"), e);
+        }
+    }
+
+    /** Returns the index of the next token to copy. */
+    private int copy(int index) {
+        Token token = tokens.get(index);
+        if ((WORDS.contains(token.kind) || SYMBOLS.contains(token.image)) && ++operators > Selector.MAX_OPERATORS) {
+            throw new IllegalArgumentException("it has more than " + Selector.MAX_OPERATORS + " operators");
+        }
+        if (token.kind == AND && open.peek() == Open.RANGE) {
+            open.pop();
+        } else if (token.kind == AND || token.kind == OR) {
+            endNegations();
+        } else if (token.image.equals(")")) {
+            endNegations();
+            open.poll();
+        }
+        prepared.append(token.image).append(' ');
+        if (token.image.equals("(")) {
+            begin(Open.PARENTHESIS);
+        } else if (token.kind == BETWEEN) {
+            open.push(Open.RANGE);
+        } else if (token.kind == NOT && isNegation(index)) {
+            begin(Open.NEGATION);
+            prepared.append("( ");
+        } else if (token.kind == LIKE) {
+            return takePattern(index + 1);
+        }
+        return index + 1;
+    }
+
+    private boolean isNegation(int index) {
+        int next = kind(index + 1);
+        return kind(index - 1) != IS && next != BETWEEN && next != LIKE && next != IN;
+    }
+
+    private void begin(Open construct) {
+        open.push(construct);
+        if (open.size() > Selector.MAX_NESTING) {
+            throw new IllegalArgumentException("it is nested more than " + Selector.MAX_NESTING + " levels deep");
+        }
+    }
+
+    private void endNegations() {
+        while (open.peek() == Open.NEGATION) {
+            open.pop();
+            prepared.append(") ");
+        }
+    }
+
+    private int takePattern(int index) {
+        boolean escaped = kind(index + 1) == ESCAPE;
+        String escape = escaped ? string(index + 2) : null;
+        likes.add(new Like(string(index), escape));
+        prepared.append("'' ");
+        return index + (escaped ? 3 : 1);
+    }
+
+    private String string(int index) {
+        if (kind(index) != STRING_LITERAL) {
+            throw new IllegalArgumentException("LIKE and ESCAPE must be followed by a text in single quotes");
+        }
+        String quoted = tokens.get(index).image;
+        return quoted.substring(1, quoted.length() - 1).replace("''", "'");
+    }
+
+    private int kind(int index) {
+        return index >= 0 && index < tokens.size() ? tokens.get(index).kind : EOF;
+    }
+}
