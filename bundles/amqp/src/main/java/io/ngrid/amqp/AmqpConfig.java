@@ -10,6 +10,8 @@ import static io.ngrid.amqp.ConfigValues.size;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,6 +60,7 @@ public final class AmqpConfig {
     private final int sessionsMax;
     private final int linksMax;
     private final int transactionsMax;
+    private final int temporaryMax;
     private final int selectorLengthMax;
     private final Duration handshakeTimeout;
     private final Duration idleTimeout;
@@ -92,6 +95,7 @@ public final class AmqpConfig {
         sessionsMax = (int) inRange("sessions.max", builder.sessionsMax, 1, 32_768);
         linksMax = (int) inRange("links.max", builder.linksMax, 1, 65_536);
         transactionsMax = (int) inRange("transactions.max", builder.transactionsMax, 1, 65_536);
+        temporaryMax = (int) inRange("temporary.max", builder.temporaryMax, 0, 65_536);
         selectorLengthMax = (int) inRange("selector.length.max", builder.selectorLengthMax, 1, 16_384);
         handshakeTimeout = inRange("handshake.timeout", builder.handshakeTimeout, Duration.ofMillis(100), HOUR);
         idleTimeout = inRange("idle.timeout", builder.idleTimeout, Duration.ofMillis(200), HOUR);
@@ -108,12 +112,26 @@ public final class AmqpConfig {
             throw new ConfigurationException((tlsKey != null ? "tls.key" : "tls.trusted")
                     + " has no effect without tls.certificate: set it to the server's certificate file");
         }
+        if (port != OFF && tlsCertificate == null && !insecure && isBeyondLoopback(host)) {
+            throw new ConfigurationException("host = " + Printable.value(host)
+                    + " would expose passwords and messages beyond loopback: set tls.certificate, or insecure = true"
+                    + " on a trusted network");
+        }
         if (builder.authenticator == null && port != OFF) {
             throw new ConfigurationException(
                     "The AMQP server has no authenticator, and every connection must log in: call authenticator()");
         }
         authenticator = builder.authenticator != null ? builder.authenticator : (user, password) -> Set.of();
         grants = Map.copyOf(builder.grants);
+    }
+
+    /** A name that cannot be resolved now is checked when the server opens its port. */
+    private static boolean isBeyondLoopback(String host) {
+        try {
+            return !InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            return false;
+        }
     }
 
     /**
@@ -300,6 +318,15 @@ public final class AmqpConfig {
     }
 
     /**
+     * Returns the limit on the temporary destinations of a connection.
+     *
+     * @return the value of {@code temporary.max}
+     */
+    public int temporaryMax() {
+        return temporaryMax;
+    }
+
+    /**
      * Returns the limit on the characters of a selector.
      *
      * @return the value of {@code selector.length.max}
@@ -401,6 +428,7 @@ public final class AmqpConfig {
         private int sessionsMax = 1_024;
         private int linksMax = 2_048;
         private int transactionsMax = 1_024;
+        private int temporaryMax = 500;
         private int selectorLengthMax = 2_048;
         private Duration handshakeTimeout = Duration.ofSeconds(10);
         private Duration idleTimeout = Duration.ofSeconds(30);
@@ -631,6 +659,17 @@ public final class AmqpConfig {
         }
 
         /**
+         * Sets {@code temporary.max}.
+         *
+         * @param value see {@link AmqpConfig#temporaryMax()}
+         * @return this builder
+         */
+        public Builder temporaryMax(int value) {
+            temporaryMax = value;
+            return this;
+        }
+
+        /**
          * Sets {@code selector.length.max}.
          *
          * @param value see {@link AmqpConfig#selectorLengthMax()}
@@ -763,6 +802,7 @@ public final class AmqpConfig {
                 case "sessions.max" -> sessionsMax(number(key, value));
                 case "links.max" -> linksMax(number(key, value));
                 case "transactions.max" -> transactionsMax(number(key, value));
+                case "temporary.max" -> temporaryMax(number(key, value));
                 case "selector.length.max" -> selectorLengthMax(number(key, value));
                 case "handshake.timeout" -> handshakeTimeout(duration(key, value));
                 case "idle.timeout" -> idleTimeout(duration(key, value));
@@ -787,7 +827,7 @@ public final class AmqpConfig {
         }
 
         /**
-         * Validates the settings.
+         * Validates the settings, which may look up the host name.
          *
          * @return the configuration
          * @throws ConfigurationException if a setting is invalid; the message names the first one

@@ -14,7 +14,7 @@ public interface Budget {
     /** Stops counting bytes. */
     void release(long bytes);
 
-    /** Returns whether handlers may ask for more messages. A connection that holds next to nothing always may. */
+    /** Returns whether handlers may ask for more messages. Connections that hold little come first. */
     boolean hasRoom();
 
     /** Runs a task once on the loop, when there is room. It is dropped if the connection ends before. */
