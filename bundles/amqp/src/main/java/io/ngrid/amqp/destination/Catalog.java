@@ -1,0 +1,90 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Messages;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import java.util.List;
+import java.util.Optional;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+
+/** Looks up and opens the queues and topics of the cluster. A topic is represented by the settings of {@code topic:NAME}. */
+final class Catalog {
+    /** The start of the names that the server keeps for itself. */
+    static final String INTERNAL = "ngrid.amqp.";
+
+    private static final int FEATURE_LEVEL = 10;
+    private static final String DEAD_LETTERS = ".dlq";
+
+    private Catalog() {}
+
+    /** Waits until this node knows every acknowledged change, and refuses a cluster that cannot serve AMQP clients yet. */
+    static void catchUp(NGridNode node) {
+        node.catchUp();
+        if (node.featureLevel() < FEATURE_LEVEL) {
+            throw new Refusal(
+                    AmqpError.PRECONDITION_FAILED,
+                    "The cluster is at feature level " + node.featureLevel() + ", and AMQP clients need level "
+                            + FEATURE_LEVEL + ". Upgrade all nodes; ngrid:upgrade shows what is missing.");
+        }
+    }
+
+    /** Returns the current settings of a queue or topic that has existed. Blocks. */
+    static QueueSettings require(NGridNode node, String name) {
+        catchUp(node);
+        return node.queueSettings(name).orElseThrow(() -> Refusals.gone(name));
+    }
+
+    /** Creates a queue or topic, unless it has been deleted. Returns the settings that have won if others create it too. Blocks. */
+    static QueueSettings create(NGridNode node, String name) {
+        try {
+            var unused = open(node, QueueSettings.of(name, Messages.AMQP)).sizeAsLong();
+        } catch (ConfigurationException e) {
+            catchUp(node);
+            return node.queueSettings(name)
+                    .orElseThrow(() -> new Refusal(AmqpError.NOT_FOUND, String.valueOf(e.getMessage()), e));
+        }
+        return require(node, name);
+    }
+
+    /** A handle adds the settings that its queue lacks, so it must not name any that an operator can remove. */
+    static DistributedQueue<byte[]> open(NGridNode node, QueueSettings queue) {
+        return node.queue(queue.withClasses(List.of()).with(DeliverySettings.UNSET), Codecs.bytes());
+    }
+
+    /** Returns the subscriptions of a topic that this node knows. */
+    static List<QueueSettings> subscriptions(NGridNode node, String topic) {
+        return node.topic(topic, Codecs.bytes()).subscriptions();
+    }
+
+    /** Returns the text of a subscription's selector. */
+    static Optional<String> selector(QueueSettings queue) {
+        return Optional.ofNullable(queue.deliveries().filter()).flatMap(HeaderFilter::selector);
+    }
+
+    /** Returns the queue whose dead letters a queue holds. */
+    static Optional<QueueSettings> origin(NGridNode node, String name) {
+        return node.queues().stream()
+                .filter(queue -> holdsDeadLetters(name, queue))
+                .findFirst();
+    }
+
+    private static boolean holdsDeadLetters(String name, QueueSettings of) {
+        String configured = of.deliveries().deadLetters();
+        if (configured != null || !name.endsWith(DEAD_LETTERS)) {
+            return name.equals(configured);
+        }
+        String origin = of.name();
+        if (origin.length() + DEAD_LETTERS.length() <= Names.MAX_NAME) {
+            return name.equals(origin + DEAD_LETTERS);
+        }
+        String end = "-" + Integer.toHexString(origin.hashCode()) + DEAD_LETTERS;
+        return name.equals(origin.substring(0, Names.MAX_NAME - end.length()) + end);
+    }
+}

@@ -1,0 +1,91 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.grid.Threads;
+import io.ngrid.api.NGridException;
+import io.ngrid.api.NGridNode;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The client IDs and subscriptions that the clients of this server use. One heartbeat keeps all of them, so the traffic does not depend
+ * on their number, and there is none without claims. Thread-safe.
+ */
+final class Claims implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
+    private static final long BEAT_MILLIS = ClaimTable.LEASE.toMillis() / 4;
+
+    private final Grid grid;
+    private final String server = Digest.of(UUID.randomUUID().toString());
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<String, Claim> held = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService timer = Threads.timer("heartbeat");
+
+    Claims(Grid grid) {
+        this.grid = grid;
+    }
+
+    void start() {
+        var unused = timer.scheduleWithFixedDelay(this::beat, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Returns a claim that has not been acquired yet. It must be released in any case.
+     *
+     * @param onLost runs on any thread if this server's heartbeat has lapsed, and another client has taken the claim meanwhile
+     */
+    Claim create(String key, String terms, Runnable onLost) {
+        String token = server + "/" + numbers.incrementAndGet();
+        Claim claim = new Claim(this, grid, key, terms, token, onLost);
+        held.put(token, claim);
+        return claim;
+    }
+
+    void forget(String token) {
+        held.remove(token);
+    }
+
+    boolean isHeld(String token) {
+        return held.containsKey(token);
+    }
+
+    ClaimTable table(NGridNode node) {
+        return new ClaimTable(node, server, this::isHeld);
+    }
+
+    private void beat() {
+        try {
+            NGridNode node = grid.node();
+            if (node != null && node.canServe() && held.values().stream().anyMatch(Claim::isAcquired)) {
+                ClaimTable table = table(node);
+                table.create();
+                table.beat();
+                held.values().forEach(claim -> claim.check(table));
+            }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            LOG.debug("The heartbeat of the AMQP server failed, and is repeated", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Threads.stop(timer);
+        NGridNode node = grid.node();
+        if (node != null && node.canServe() && !held.isEmpty()) {
+            try {
+                ClaimTable table = table(node);
+                if (table.exists()) {
+                    var unused = table.resign();
+                }
+            } catch (NGridException e) {
+                LOG.debug("The claims of the AMQP server remain until its heartbeat expires", e);
+            }
+        }
+    }
+}

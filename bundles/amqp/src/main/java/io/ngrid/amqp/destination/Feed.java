@@ -1,0 +1,43 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletableFuture;
+
+/** The queue from which one link of a client reads. Thread-safe. No method waits for the cluster. */
+public interface Feed {
+    /** Returns the address as clients write it. */
+    String address();
+
+    /** Returns the name of the queue. For a topic, it is that of the subscription. */
+    String name();
+
+    /** Returns the name of the topic, or an empty string for a queue. */
+    String topic();
+
+    /** Returns a handle for the queue, which stays the same for one node. */
+    DistributedQueue<byte[]> queue(NGridNode node);
+
+    /** Returns the name of the queue's codec. */
+    String codec();
+
+    /** Returns what a message must match to be delivered. */
+    Selector selector();
+
+    /**
+     * Returns whether elements that do not match are removed, as in a subscription. Remove one only if a {@link #verify} that
+     * began after it was leased has succeeded, because the subscription may have got another selector.
+     */
+    boolean discardsUnmatched();
+
+    /** Returns whether the client only browses. */
+    boolean isBrowsing();
+
+    /**
+     * Asks the cluster whether the queue still exists, with the same codec and selector.
+     *
+     * @return a future that completes on any thread, and fails with a {@code Refusal} if it does not
+     */
+    CompletableFuture<?> verify();
+}

@@ -1,0 +1,165 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.Permission;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.End;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Addresses;
+import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.ConnectionError;
+
+/** Opens the queues and subscriptions from which one client reads. Thread-safe. No method blocks. */
+final class Feeds {
+    private final Directory directory;
+    private final Resolver resolver;
+    private final Temporaries temporaries;
+    private final DurableSubscriptions durables;
+    private final String origin;
+
+    Feeds(Directory directory, Client client, Resolver resolver, Temporaries temporaries, String origin) {
+        this.directory = directory;
+        this.resolver = resolver;
+        this.temporaries = temporaries;
+        this.durables = new DurableSubscriptions(client);
+        this.origin = origin;
+    }
+
+    /** A feed, and whether its address is that of a topic. */
+    record Opened(Feed feed, boolean topic) {}
+
+    CompletableFuture<Opened> open(Attach attach, Address address, SourceRequest request) {
+        return attach.holdings
+                .step(node -> resolver.resolve(node, address, Permission.CONSUME))
+                .thenCompose(found -> {
+                    if (address.kind() == Address.Kind.TEMPORARY) {
+                        temporaries.admit(attach, address.name());
+                    }
+                    return Names.isTopic(found.name()) || TemporaryTopics.isMarker(found)
+                            ? subscribe(attach, address.text(), found, request).thenApply(feed -> new Opened(feed, true))
+                            : attach.holdings.step(node -> new Opened(read(attach, address.text(), found, request), false));
+                });
+    }
+
+    /** Resumes a durable subscription with the topic and selector that it has. */
+    CompletableFuture<Feed> resume(Attach attach, SubscriptionId id, boolean shared) {
+        return attach.holdings.step(node -> durables.find(node, id)).thenCompose(found -> {
+            String topic = Objects.requireNonNull(found.deliveries().topic());
+            String terms = terms(shared, Names.ofTopic(topic), directory.selectors.of(found));
+            return durable(attach, Addresses.toAddress(topic), id, terms, node -> durables.find(node, id)
+                    .name());
+        });
+    }
+
+    /** A subscription that is read by the name of its queue still has its own selector. */
+    private Feed read(Attach attach, String address, QueueSettings queue, SourceRequest request) {
+        Selector stored = directory.selectors.of(queue);
+        Selector asked = request.selector();
+        Selector selector = stored.isAll()
+                ? asked
+                : asked.isAll() ? stored : Selector.parse("(" + stored.text() + ") AND (" + asked.text() + ")");
+        QueueFeed.Mode mode = request.copying()
+                ? QueueFeed.Mode.BROWSING
+                : asked.isAll() && !stored.isAll() ? QueueFeed.Mode.DISCARDING : QueueFeed.Mode.SELECTING;
+        return new QueueFeed(directory.grid, address, queue, selector, mode, attach::abort);
+    }
+
+    private CompletableFuture<Feed> subscribe(Attach attach, String address, QueueSettings topic, SourceRequest request) {
+        Selector selector = request.noLocal() ? request.selector().excluding(origin) : request.selector();
+        SubscriptionId id = request.subscription();
+        String terms = terms(request.shared(), topic.name(), selector);
+        if (id != null && id.durable()) {
+            if (TemporaryTopics.isMarker(topic)) {
+                throw new Refusal(
+                        AmqpError.NOT_FOUND, "A temporary topic cannot have a durable subscription: use a permanent topic.");
+            }
+            return durable(attach, address, id, terms, node -> durables.subscribe(node, id, topic.name(), selector));
+        }
+        temporaries.reserve(attach);
+        VolatileSubscription subscription = new VolatileSubscription(directory.grid, attach.holdings, topic, selector);
+        CompletableFuture<OwnedTemporary> owned = id == null
+                ? subscription.open()
+                : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
+        return owned.thenCompose(queue -> attach.holdings.step(node -> {
+            Feed feed = subscriptionFeed(attach, address, Catalog.require(node, queue.name()), selector);
+            queue.onLost(() -> endIfGone(attach, feed));
+            return feed;
+        }));
+    }
+
+    private static void endIfGone(Attach attach, Feed feed) {
+        var unused = feed.verify().whenComplete((settings, failure) -> {
+            if (failure != null) {
+                attach.refuse(Refusals.of(failure));
+            }
+        });
+    }
+
+    private CompletableFuture<Feed> durable(
+            Attach attach, String address, SubscriptionId id, String terms, Function<NGridNode, String> prepare) {
+        Claim claim = claim(attach, id, terms);
+        AtomicReference<String> attached = new AtomicReference<>();
+        attach.holdings.add(end -> {
+            String queue = attached.get();
+            return end == End.CLOSED && queue != null
+                    ? claim.release().thenCompose(last -> unsubscribe(id, queue))
+                    : claim.release();
+        });
+        return claim.acquire(attach.holdings, prepare, () -> inUse(id, terms))
+                .thenCompose(queue -> attach.holdings.step(node -> {
+                    QueueSettings settings = Catalog.require(node, queue);
+                    attached.set(queue);
+                    return subscriptionFeed(attach, address, settings, directory.selectors.of(settings));
+                }));
+    }
+
+    private CompletableFuture<?> unsubscribe(SubscriptionId id, String queue) {
+        Claim claim = directory.claims.create(id.key(), Holders.EXCLUSIVE, () -> {});
+        Holdings steps = new Holdings(directory.grid);
+        CompletableFuture<String> deleted = claim.acquire(
+                steps,
+                node -> {
+                    durables.unsubscribe(node, id, queue);
+                    return queue;
+                },
+                () -> new Refusal(
+                        AmqpError.RESOURCE_LOCKED,
+                        "The " + id + " still has a consumer, so it was not deleted. Close its consumers first."));
+        return deleted.handle((name, failure) -> claim.release())
+                .thenCompose(released -> released)
+                .thenCompose(last -> deleted);
+    }
+
+    private Feed subscriptionFeed(Attach attach, String address, QueueSettings queue, Selector selector) {
+        QueueFeed.Mode mode = selector.isAll() ? QueueFeed.Mode.SELECTING : QueueFeed.Mode.DISCARDING;
+        return new QueueFeed(directory.grid, address, queue, selector, mode, attach::abort);
+    }
+
+    private Claim claim(Attach attach, SubscriptionId id, String terms) {
+        return directory.claims.create(
+                id.key(),
+                terms,
+                () -> attach.abort(new Refusal(
+                        ConnectionError.CONNECTION_FORCED,
+                        "Another connection took over the " + id + " while this node was cut off. Connect again.")));
+    }
+
+    private static String terms(boolean shared, String topic, Selector selector) {
+        return shared ? Digest.of(topic, Selectors.text(selector)) : Holders.EXCLUSIVE;
+    }
+
+    private static Refusal inUse(SubscriptionId id, String terms) {
+        return new Refusal(
+                AmqpError.RESOURCE_LOCKED,
+                "The " + id + " has a consumer"
+                        + (terms.equals(Holders.EXCLUSIVE) ? "" : " that does not share it, or has another topic or selector")
+                        + ". Close that consumer first.");
+    }
+}

@@ -1,0 +1,122 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.LinkError;
+import org.jspecify.annotations.Nullable;
+
+/** A queue or subscription, with the settings that it had when a link was attached. */
+final class QueueFeed implements Feed {
+    private record Handle(NGridNode node, DistributedQueue<byte[]> queue) {}
+
+    enum Mode {
+        /** Consumes what matches, and leaves the rest to others. */
+        SELECTING,
+        /** Consumes what matches, and removes the rest. */
+        DISCARDING,
+        BROWSING
+    }
+
+    private final Grid grid;
+    private final String address;
+    private final QueueSettings settings;
+    private final Selector selector;
+    private final Mode mode;
+    private final Consumer<Refusal> onLapse;
+    private volatile @Nullable Handle handle;
+
+    /** @param onLapse gets the reason if this is a temporary subscription that has ended although its topic exists */
+    QueueFeed(Grid grid, String address, QueueSettings settings, Selector selector, Mode mode, Consumer<Refusal> onLapse) {
+        this.grid = grid;
+        this.address = address;
+        this.settings = settings;
+        this.selector = selector;
+        this.mode = mode;
+        this.onLapse = onLapse;
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public String name() {
+        return settings.name();
+    }
+
+    @Override
+    public String topic() {
+        return Objects.requireNonNullElse(settings.deliveries().topic(), "");
+    }
+
+    @Override
+    public DistributedQueue<byte[]> queue(NGridNode node) {
+        Handle current = handle;
+        if (current == null || !current.node().equals(node)) {
+            current = new Handle(node, Catalog.open(node, settings));
+            handle = current;
+        }
+        return current.queue();
+    }
+
+    @Override
+    public String codec() {
+        return settings.codec();
+    }
+
+    @Override
+    public Selector selector() {
+        return selector;
+    }
+
+    @Override
+    public boolean discardsUnmatched() {
+        return mode == Mode.DISCARDING;
+    }
+
+    @Override
+    public boolean isBrowsing() {
+        return mode == Mode.BROWSING;
+    }
+
+    @Override
+    public CompletableFuture<?> verify() {
+        return grid.idempotent(node -> {
+            Catalog.catchUp(node);
+            QueueSettings current = node.queueSettings(name()).orElseThrow(() -> missing(node));
+            if (!current.codec().equals(codec()) || !Catalog.selector(current).equals(Catalog.selector(settings))) {
+                throw new Refusal(
+                        LinkError.DETACH_FORCED,
+                        "The codec or selector of queue " + name() + " has changed. Create the consumer again.");
+            }
+            return current;
+        });
+    }
+
+    private Refusal missing(NGridNode node) {
+        if (topic().isEmpty()) {
+            return Refusals.gone(name());
+        }
+        if (node.queueSettings(Names.ofTopic(topic())).isEmpty()) {
+            return Refusals.gone(Names.ofTopic(topic()));
+        }
+        if (!Names.isTemporary(name())) {
+            return new Refusal(
+                    AmqpError.NOT_FOUND, "The subscription " + name() + " was deleted. Subscribe again to create a new one.");
+        }
+        Refusal lapse = OwnedTemporary.lost("The subscription to " + Printable.value(address));
+        onLapse.accept(lapse);
+        return lapse;
+    }
+}

@@ -1,0 +1,69 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.message.Messages;
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueSettings;
+import java.util.concurrent.CompletableFuture;
+
+/** Turns the messages of one client into offers to one queue or topic. */
+final class ResolvedTarget implements Target {
+    private final Directory directory;
+    private final Client client;
+    private final String address;
+    private final QueueSettings resolved;
+    private final String origin;
+
+    /** @param origin identifies the client for subscriptions with {@code noLocal} */
+    ResolvedTarget(Directory directory, Client client, String address, QueueSettings resolved, String origin) {
+        this.directory = directory;
+        this.client = client;
+        this.address = address;
+        this.resolved = resolved;
+        this.origin = origin;
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public String name() {
+        return Names.isTopic(resolved.name()) ? Names.unqualified(resolved.name()) : resolved.name();
+    }
+
+    @Override
+    public boolean isTopic() {
+        return Names.isTopic(resolved.name()) || TemporaryTopics.isMarker(resolved);
+    }
+
+    @Override
+    public AtomicPart part(NGridNode node, Message message) {
+        boolean temporaryTopic = TemporaryTopics.isMarker(resolved);
+        // The codec can change while the queue is empty.
+        String codec = temporaryTopic
+                ? Messages.AMQP
+                : node.queueSettings(resolved.name()).orElse(resolved).codec();
+        Messages.Element element =
+                Messages.toElement(message, codec, client.config().deduplicateByMessageId(), isTopic() ? origin : null);
+        OfferOptions options = element.options().withDuplicateOmitted();
+        if (temporaryTopic) {
+            return new AtomicPart.OfferWithOptions(
+                    Names.ofTopic(TemporaryTopics.CARRIER), element.payload(), TemporaryTopics.addressed(options, name()));
+        }
+        if (isTopic()) {
+            options = options.withUnmatchedSelectors(directory.selectors.unmatched(node, name(), () -> message));
+        }
+        return new AtomicPart.OfferWithOptions(resolved.name(), element.payload(), options);
+    }
+
+    @Override
+    public CompletableFuture<?> verify() {
+        return directory.grid.idempotent(node -> Catalog.require(node, resolved.name()));
+    }
+}

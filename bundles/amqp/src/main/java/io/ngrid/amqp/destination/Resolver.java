@@ -1,0 +1,82 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.Permission;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Addresses;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
+import java.util.Optional;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+
+/** Finds or creates the destinations that one client names, as far as its roles allow. All methods block. */
+final class Resolver {
+    private final Client client;
+
+    Resolver(Client client) {
+        this.client = client;
+    }
+
+    /** Returns the settings of the queue or topic. The permission is checked first, so that a refusal does not show what exists. */
+    QueueSettings resolve(NGridNode node, Address address, Permission permission) {
+        String name = address.name();
+        if (address.kind() == Address.Kind.TEMPORARY) {
+            QueueSettings temporary = Catalog.require(node, name);
+            if (temporary.deliveries().topic() != null) {
+                throw new Refusal(
+                        AmqpError.UNAUTHORIZED_ACCESS,
+                        name + " is a subscription, which has no address: use its topic instead.");
+            }
+            return temporary;
+        }
+        client.authorize(permission, address.canonical());
+        if (name.startsWith(Catalog.INTERNAL)) {
+            throw new Refusal(
+                    AmqpError.UNAUTHORIZED_ACCESS,
+                    "Addresses that start with " + Catalog.INTERNAL + " are reserved for the server: choose another one.");
+        }
+        Catalog.catchUp(node);
+        String preferred = address.kind() == Address.Kind.TOPIC ? Names.ofTopic(name) : name;
+        QueueSettings found = node.queueSettings(preferred)
+                .or(() -> address.kind() == Address.Kind.UNSPECIFIED
+                        ? node.queueSettings(Names.ofTopic(name))
+                        : Optional.empty())
+                .orElseGet(() -> create(node, address, preferred));
+        if (!Names.isTopic(found.name())) {
+            authorizeContent(node, found, permission);
+        }
+        return found;
+    }
+
+    private QueueSettings create(NGridNode node, Address address, String name) {
+        boolean enabled = client.config().autoCreate();
+        if (enabled && client.isAllowed(Permission.CREATE, address.canonical())) {
+            return Catalog.create(node, name);
+        }
+        String kind = Names.isTopic(name) ? "topic" : "queue";
+        throw new Refusal(
+                enabled ? AmqpError.UNAUTHORIZED_ACCESS : AmqpError.NOT_FOUND,
+                "There is no " + kind + " " + Printable.value(address.text()) + ", and "
+                        + (enabled ? "user " + Printable.value(client.user()) + " may not create it" : "auto.create is off")
+                        + ". An administrator can create it with ngrid:" + kind + "-create " + address.name() + ".");
+    }
+
+    /** A subscription holds the messages of its topic, and a dead-letter queue those of its queue, whatever their own names are. */
+    private void authorizeContent(NGridNode node, QueueSettings queue, Permission permission) {
+        Optional<QueueSettings> origin = Catalog.origin(node, queue.name());
+        if (origin.isPresent()) {
+            if (permission == Permission.SEND) {
+                throw new Refusal(
+                        AmqpError.NOT_ALLOWED,
+                        queue.name() + " is a dead-letter queue, to which nothing can be sent: choose another address.");
+            }
+            client.authorize(permission, Addresses.toAddress(origin.get().name()));
+        }
+        String topic = origin.orElse(queue).deliveries().topic();
+        if (topic != null) {
+            client.authorize(permission, Addresses.toAddress(topic));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/** The parsed selectors of subscriptions. Thread-safe. */
+final class Selectors {
+    /** The filter of a durable subscription that a client has created without a selector. It tells them from native ones. */
+    static final String NONE = "TRUE";
+
+    private static final long MAX_CACHED_CHARS = 4 << 20;
+
+    /** What an entry costs besides its text. */
+    private static final int ENTRY_CHARS = 100;
+
+    private final Map<String, Selector> parsed = new ConcurrentHashMap<>();
+    private final AtomicLong cachedChars = new AtomicLong();
+
+    /** Returns the text that is stored for a selector. */
+    static String text(Selector selector) {
+        return selector.isAll() ? NONE : selector.text();
+    }
+
+    /** Returns the selector of a queue. One that an operator has mistyped excludes nothing, so that no message is lost. */
+    Selector of(QueueSettings queue) {
+        String text = Catalog.selector(queue).orElse(NONE);
+        if (text.equals(NONE)) {
+            return Selector.ALL;
+        }
+        Selector selector = parsed.get(text);
+        if (selector == null) {
+            selector = parse(queue.name(), text);
+            if (cachedChars.addAndGet((long) text.length() + ENTRY_CHARS) > MAX_CACHED_CHARS) {
+                cachedChars.set(0);
+                parsed.clear();
+            }
+            parsed.put(text, selector);
+        }
+        return selector;
+    }
+
+    private static Selector parse(String queue, String text) {
+        try {
+            return Selector.parse(text);
+        } catch (Refusal e) {
+            LoggerFactory.getLogger(Selectors.class)
+                    .warn(
+                            "event=amqp_selector_invalid queue={}: it gets all publications until its filter is corrected. {}",
+                            queue,
+                            e.getMessage());
+            return Selector.ALL;
+        }
+    }
+
+    /** Returns the selectors of a topic's subscriptions that a message does not match. Each is evaluated once. */
+    Set<String> unmatched(NGridNode node, String topic, Supplier<Message> message) {
+        Set<String> seen = new HashSet<>();
+        Set<String> unmatched = new HashSet<>();
+        for (QueueSettings subscription : Catalog.subscriptions(node, topic)) {
+            String text = Catalog.selector(subscription).orElse(NONE);
+            if (!text.equals(NONE) && seen.add(text) && !of(subscription).matches(message.get())) {
+                unmatched.add(text);
+            }
+        }
+        return unmatched;
+    }
+}

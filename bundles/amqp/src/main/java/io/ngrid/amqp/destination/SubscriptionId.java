@@ -1,0 +1,83 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.api.Names;
+import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What identifies a named subscription in the cluster. The name of a durable one's queue follows from it and the topic, so the queues
+ * are the only record of such subscriptions.
+ *
+ * @param clientId null for a global subscription
+ */
+record SubscriptionId(@Nullable String clientId, String name, boolean durable) {
+    private static final String DEAD_LETTERS = ".dlq";
+    private static final int MAX_QUEUE_NAME = Names.MAX_NAME - DEAD_LETTERS.length();
+    private static final int MAX_PART = 32;
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*+");
+    private static final Pattern ENDS_WITH_DIGEST = Pattern.compile(".*-[0-9a-f]{" + Digest.LENGTH + "}");
+    private static final Pattern OTHER_CHARACTERS = Pattern.compile("[^A-Za-z0-9_-]+");
+
+    private String digest() {
+        return clientId == null ? Digest.of(name) : Digest.of(clientId, name);
+    }
+
+    /** Returns the key of its {@link Claim}. */
+    String key() {
+        return (durable ? "durable " : "volatile ") + readable() + "-" + digest();
+    }
+
+    /** Returns {@code TOPIC.NAME}, as native programs would name it, if it is global and that is a valid name. */
+    Optional<String> nativeQueue(String topic) {
+        String queue = topic + "." + name;
+        return clientId == null
+                        && queue.length() <= MAX_QUEUE_NAME
+                        && PLAIN.matcher(queue).matches()
+                        && !queue.endsWith(DEAD_LETTERS)
+                        && !ENDS_WITH_DIGEST.matcher(queue).matches()
+                ? Optional.of(queue)
+                : Optional.empty();
+    }
+
+    /** Returns {@code TOPIC.CLIENT.NAME-DIGEST}, shortened as necessary. Only the digest makes it unique. */
+    String queue(String topic) {
+        String end = "." + readable() + "-" + digest();
+        String start = topic.substring(0, Math.min(topic.length(), MAX_QUEUE_NAME - end.length()));
+        return (start.endsWith(".") ? start.substring(0, start.length() - 1) : start) + end;
+    }
+
+    /** Returns its queues. Clients always store a selector, so a native subscription with the same name is not among them. */
+    List<QueueSettings> among(List<QueueSettings> queues) {
+        String end = "-" + digest();
+        return queues.stream()
+                .filter(queue -> {
+                    String topic = queue.deliveries().topic();
+                    return topic != null
+                            && Catalog.selector(queue).isPresent()
+                            && (queue.name().endsWith(end)
+                                    || nativeQueue(topic).equals(Optional.of(queue.name())));
+                })
+                .toList();
+    }
+
+    private String readable() {
+        return clientId == null ? readable(name) : readable(clientId) + "." + readable(name);
+    }
+
+    private static String readable(String text) {
+        String part = OTHER_CHARACTERS
+                .matcher(text.substring(0, Math.min(text.length(), MAX_PART)))
+                .replaceAll("_");
+        return part.isEmpty() ? "_" : part;
+    }
+
+    @Override
+    public String toString() {
+        return "subscription " + Printable.value(name)
+                + (clientId == null ? "" : " of client " + Printable.value(clientId));
+    }
+}

@@ -1,0 +1,145 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.grid.Threads;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridException;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes what nobody needs. Native publishers do not evaluate selectors, so the server that holds a lock removes the publications that a
+ * subscription does not match. Each server also removes the claims that crashes have left.
+ */
+final class Sweeper implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
+    private static final String LOCK = Catalog.INTERNAL + "sweeper";
+    private static final long ROUND_MILLIS = 100;
+    private static final long DISCOVERY_MILLIS = 1_000;
+    private static final long TIDY_SECONDS = 30;
+
+    private final Grid grid;
+    private final Selectors selectors;
+    private final Claims claims;
+    private final ScheduledExecutorService timer = Threads.timer("sweeper");
+
+    // Only on the timer's thread.
+    private Map<QueueSettings, Sweep> sweeps = Map.of();
+    private @Nullable NGridNode lockNode;
+    private @Nullable HeldLock lock;
+
+    private volatile boolean closed;
+
+    Sweeper(Grid grid, Selectors selectors, Claims claims) {
+        this.grid = grid;
+        this.selectors = selectors;
+        this.claims = claims;
+    }
+
+    void start() {
+        repeat(this::discover, DISCOVERY_MILLIS);
+        repeat(node -> round(), ROUND_MILLIS);
+        repeat(this::tidy, TimeUnit.SECONDS.toMillis(TIDY_SECONDS));
+    }
+
+    private void repeat(Consumer<NGridNode> task, long millis) {
+        Runnable guarded = () -> attempt(() -> {
+            NGridNode node = grid.node();
+            if (node != null && node.canServe()) {
+                task.accept(node);
+            }
+        });
+        var unused = timer.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private static void attempt(Runnable task) {
+        try {
+            task.run();
+        } catch (NGridException | Refusal | OutOfMemoryError e) {
+            LOG.debug("A sweep failed, and is repeated", e);
+        } catch (RuntimeException e) {
+            LOG.warn("event=amqp_sweep_failed: the sweep is repeated", e);
+        }
+    }
+
+    private void tidy(NGridNode node) {
+        ClaimTable table = claims.table(node);
+        if (table.exists()) {
+            table.tidy();
+        }
+    }
+
+    /** Holds the lock only while there is something to sweep, because each renewal is a write. */
+    private void discover(NGridNode node) {
+        List<QueueSettings> selective = node.topics().stream()
+                .flatMap(topic -> Catalog.subscriptions(node, topic.name()).stream())
+                .filter(queue -> !selectors.of(queue).isAll())
+                .toList();
+        if (lock != null && (selective.isEmpty() || !lock.isHeld() || !node.equals(lockNode))) {
+            resign();
+        }
+        if (lock == null && !selective.isEmpty()) {
+            lock = node.lock(LOCK).tryAcquire().orElse(null);
+            lockNode = node;
+        }
+        if (lock != null) {
+            Map<QueueSettings, Sweep> known = sweeps;
+            sweeps = new HashMap<>();
+            for (QueueSettings queue : selective) {
+                Sweep sweep = known.get(queue);
+                sweeps.put(queue, sweep != null ? sweep : new Sweep(node, queue, selectors.of(queue)));
+            }
+        }
+    }
+
+    /** Gives each subscription one page in turn, for as long as one of them is behind, but not beyond the next discovery. */
+    private void round() {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DISCOVERY_MILLIS);
+        List<Sweep> due = due();
+        while (!due.isEmpty() && System.nanoTime() - end < 0) {
+            for (Sweep sweep : due) {
+                if (closed || lock == null || !lock.isHeld()) {
+                    return;
+                }
+                attempt(sweep::advance);
+            }
+            due = due();
+        }
+    }
+
+    private List<Sweep> due() {
+        return sweeps.values().stream().filter(Sweep::isDue).toList();
+    }
+
+    private void resign() {
+        HeldLock held = lock;
+        lock = null;
+        lockNode = null;
+        sweeps = Map.of();
+        if (held != null) {
+            held.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            timer.execute(this::resign);
+            Threads.stop(timer);
+            if (timer.isTerminated()) {
+                resign(); // The task above is dropped if another one was still running.
+            }
+        }
+    }
+}

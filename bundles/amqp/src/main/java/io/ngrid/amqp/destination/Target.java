@@ -1,0 +1,33 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.message.Message;
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletableFuture;
+
+/** A queue or topic to which a client may send. Thread-safe. No method waits for the cluster. */
+public interface Target {
+    /** Returns the address as clients write it. */
+    String address();
+
+    /** Returns the name of the queue or topic in the cluster, without {@code topic:}. */
+    String name();
+
+    /** Returns whether this is a topic. */
+    boolean isTopic();
+
+    /**
+     * Returns the part that adds a message, or omits it if it is a duplicate. It evaluates selectors, so it must not run on a
+     * connection's loop.
+     *
+     * @throws io.ngrid.amqp.link.Refusal if the destination cannot hold the message
+     */
+    AtomicPart part(NGridNode node, Message message);
+
+    /**
+     * Asks the cluster whether the destination still exists, which explains why a step was not executed.
+     *
+     * @return a future that completes on any thread, and fails with a {@code Refusal} if the destination is gone
+     */
+    CompletableFuture<?> verify();
+}

@@ -1,0 +1,90 @@
+package io.ngrid.amqp.destination;
+
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Messages;
+import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TemporaryQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One link's share of a subscription that exists only while it has consumers. No method blocks. */
+final class VolatileSubscription {
+    private final Grid grid;
+    private final Holdings holdings;
+    private final String topic;
+    private final String codec;
+    private final HeaderFilter filter;
+
+    // Guarded by this.
+    private @Nullable OwnedTemporary owned;
+    private @Nullable Boolean endedAsLast;
+
+    VolatileSubscription(Grid grid, Holdings holdings, QueueSettings source, Selector selector) {
+        this.grid = grid;
+        this.holdings = holdings;
+        if (TemporaryTopics.isMarker(source)) {
+            topic = TemporaryTopics.CARRIER;
+            codec = Messages.AMQP;
+            filter = TemporaryTopics.filter(source.name());
+        } else {
+            topic = Names.unqualified(source.name());
+            codec = source.codec();
+            filter = selector.isAll() ? HeaderFilter.ALL : HeaderFilter.selector(selector.text());
+        }
+    }
+
+    /** Creates a subscription for this link alone. */
+    CompletableFuture<OwnedTemporary> open() {
+        holdings.add(end -> end(true));
+        return holdings.step(this::create);
+    }
+
+    /** Creates or joins a subscription of which every link is an owner. The last one to leave deletes it. */
+    CompletableFuture<OwnedTemporary> share(Claim claim, Supplier<Refusal> inUse) {
+        holdings.add(end -> claim.release().exceptionally(failure -> false).thenCompose(this::end));
+        return claim.acquire(holdings, node -> create(node).name(), inUse)
+                .thenCompose(name -> holdings.step(node -> join(node, name)));
+    }
+
+    private OwnedTemporary create(NGridNode node) {
+        OwnedTemporary existing = current();
+        return existing != null
+                ? existing
+                : own(node, node.topic(topic, new RawCodec(codec))
+                        .subscribeTemporarily(filter, TemporaryQueue.DEFAULT_CAPACITY_BYTES));
+    }
+
+    private OwnedTemporary join(NGridNode node, String name) {
+        OwnedTemporary existing = current();
+        return existing != null && existing.name().equals(name)
+                ? existing
+                : own(node, node.resumeTemporaryQueue(name, new RawCodec(codec)));
+    }
+
+    private synchronized @Nullable OwnedTemporary current() {
+        return owned;
+    }
+
+    private synchronized OwnedTemporary own(NGridNode node, TemporaryQueue<byte[]> queue) {
+        if (owned != null) {
+            var unused = owned.end(true); // Another server created the shared subscription while this one was cut off.
+        }
+        OwnedTemporary next = OwnedTemporary.of(grid, node, queue, codec);
+        owned = next;
+        if (endedAsLast != null) {
+            var unused = next.end(endedAsLast);
+        }
+        return next;
+    }
+
+    private synchronized CompletableFuture<?> end(boolean last) {
+        endedAsLast = last;
+        return owned == null ? CompletableFuture.completedFuture(last) : owned.end(last);
+    }
+}
