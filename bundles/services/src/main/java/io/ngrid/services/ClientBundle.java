@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
@@ -33,6 +34,7 @@ record ClientBundle(String bundle, ClassLoader loader) {
         return switch (name) {
             case "bytes" -> Codecs.bytes();
             case "string" -> Codecs.string();
+            case "amqp" -> AmqpMessage.codec();
             // Under the recorded names, so that a rename in the file is not mistaken for a reordering.
             case "kryo" ->
                 Codecs.withClassNames(

@@ -205,15 +205,18 @@ final class Cursor {
         }
     }
 
-    /** The count is bounded by the size like any length, so a few bytes cannot declare billions of values without content. */
     private void skipArray(int code, int depth) {
-        int count = length(code);
+        long count = unsigned(sizeWidth(code));
         int inner = depth;
         while (peek() == DESCRIBED) {
             inner = skipDescriptor(inner);
         }
         int element = (int) unsigned(1);
-        for (int i = 0; i < count; i++) {
+        if (count > bytes.length) {
+            throw malformed("an array has more elements than the message has bytes");
+        }
+        // Elements without content, such as true, are all alike, and a few bytes could declare millions of them.
+        for (long left = element < 0x50 ? Math.min(count, 1) : count; left > 0; left--) {
             skipContent(element, inner);
         }
     }

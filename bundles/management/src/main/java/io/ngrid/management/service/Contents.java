@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Contents {
     private static final String HEX = "0x";
     private static final String JSON = "json";
+    private static final String AMQP = "amqp";
 
     private Contents() {}
 
@@ -25,6 +27,9 @@ final class Contents {
      */
     static byte[] encode(String owner, String codec, String text) {
         requireText(owner, codec);
+        if (codec.equals(AMQP)) {
+            return AmqpMessage.codec().encode(AmqpMessage.ofText(text));
+        }
         if (codec.equals(JSON)) {
             JacksonJson.validate(text);
         }
@@ -42,7 +47,7 @@ final class Contents {
             return JsonKeys.canonical(key);
         }
         if (isText(map.keyCodec())) {
-            return Codecs.string().encode(key);
+            return encode("map " + map.name(), map.keyCodec(), key);
         }
         try {
             return HexFormat.of().parseHex(key.startsWith(HEX) ? key.substring(HEX.length()) : key);
@@ -60,6 +65,9 @@ final class Contents {
 
     /** The complete content, as text or hexadecimal. */
     static String text(String codec, byte[] body) {
+        if (codec.equals(AMQP)) {
+            return AmqpBodies.show(body).text();
+        }
         return decode(codec, body).orElseGet(() -> HEX + HexFormat.of().formatHex(body));
     }
 
@@ -70,6 +78,11 @@ final class Contents {
      * @param maxLength the maximum number of characters
      */
     static Content show(String codec, byte[] body, Supplier<Optional<String>> fields, int maxLength) {
+        if (codec.equals(AMQP)) {
+            Content whole = AmqpBodies.show(body);
+            Content shown = truncated(whole.format(), whole.text(), body.length, maxLength);
+            return new Content(shown.format(), shown.text(), body.length, shown.truncated(), whole.note());
+        }
         Optional<String> text = decode(codec, body);
         if (text.isPresent()) {
             return truncated(
@@ -110,13 +123,13 @@ final class Contents {
     }
 
     private static boolean isText(String codec) {
-        return codec.equals("string") || codec.equals("bytes") || codec.equals(JSON);
+        return codec.equals("string") || codec.equals("bytes") || codec.equals(JSON) || codec.equals(AMQP);
     }
 
     static void requireText(String owner, String codec) {
         if (!isText(codec)) {
             throw new ConfigurationException(owner + " has codec " + codec
-                    + "; text can be written with the codecs string, bytes and json only");
+                    + "; text can be written with the codecs string, bytes, json and amqp only");
         }
     }
 }
