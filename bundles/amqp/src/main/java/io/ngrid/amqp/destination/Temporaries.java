@@ -27,7 +27,7 @@ final class Temporaries {
 
     /** Counts a temporary queue towards the connection's limit until a link ends. */
     void reserve(Attach attach) {
-        int max = 500;
+        int max = client.config().temporaryMax();
         if (count.incrementAndGet() > max) {
             count.decrementAndGet();
             throw new Refusal(
