@@ -2,7 +2,7 @@ package io.ngrid.amqp;
 
 /**
  * A random credential for clients inside the server's process. It works only on a loopback port without TLS, which
- * accepts no other credentials and does not depend on the configured port.
+ * does not depend on the configured port. That port also accepts the users of the {@link Authenticator}.
  *
  * @since 1.5
  */

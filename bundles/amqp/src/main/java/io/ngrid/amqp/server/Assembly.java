@@ -1,0 +1,70 @@
+package io.ngrid.amqp.server;
+
+import io.ngrid.amqp.link.Budget;
+import io.ngrid.amqp.link.Refusal;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.qpid.protonj2.buffer.ProtonBuffer;
+import org.apache.qpid.protonj2.engine.IncomingDelivery;
+import org.apache.qpid.protonj2.types.transport.LinkError;
+import org.jspecify.annotations.Nullable;
+
+/** Assembles the transfers of a link into messages, within the size limit and the budget. */
+final class Assembly {
+    /** Counted for each transfer, so that tiny ones cannot use more memory than the budget sees. */
+    private static final int CHUNK_OVERHEAD = 32;
+
+    private final int maxSize;
+    private final Budget budget;
+    private final List<byte[]> chunks = new ArrayList<>();
+    private int size;
+
+    Assembly(int maxSize, Budget budget) {
+        this.maxSize = maxSize;
+        this.budget = budget;
+    }
+
+    /**
+     * Takes what has arrived of a delivery, and returns the message once it is complete.
+     *
+     * @throws Refusal if the message is too large
+     */
+    byte @Nullable [] read(IncomingDelivery delivery) {
+        int available = delivery.available();
+        if (available > maxSize - size) {
+            throw new Refusal(
+                    LinkError.MESSAGE_SIZE_EXCEEDED,
+                    "A message is larger than message.size.max (" + maxSize + " bytes): send less, or raise it");
+        }
+        byte[] chunk = new byte[available];
+        try (ProtonBuffer payload = delivery.readAll()) {
+            if (payload != null) {
+                payload.readBytes(chunk, 0, available);
+            }
+        }
+        if (!delivery.isPartial() && chunks.isEmpty()) {
+            return chunk;
+        }
+        chunks.add(chunk);
+        size += available;
+        budget.add(available + (long) CHUNK_OVERHEAD);
+        if (delivery.isPartial()) {
+            return null;
+        }
+        ByteBuffer message = ByteBuffer.allocate(size);
+        chunks.forEach(message::put);
+        clear();
+        return message.array();
+    }
+
+    boolean isWithinMessage() {
+        return !chunks.isEmpty();
+    }
+
+    void clear() {
+        budget.release(size + (long) CHUNK_OVERHEAD * chunks.size());
+        chunks.clear();
+        size = 0;
+    }
+}

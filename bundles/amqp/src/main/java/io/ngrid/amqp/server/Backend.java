@@ -1,0 +1,35 @@
+package io.ngrid.amqp.server;
+
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.End;
+import io.ngrid.amqp.link.LinkHandler;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletionStage;
+import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.engine.Sender;
+
+/** What serves the links of a server's connections. */
+interface Backend {
+    void bind(NGridNode node);
+
+    void unbind(NGridNode node);
+
+    /** Called on the client's loop, as are the methods of the result. */
+    Service open(Client client);
+
+    /** Called after the connections have ended. It may block. */
+    void close();
+
+    /** Serves one connection. */
+    interface Service {
+        /** Makes the connection the only one with its container ID. The stage may complete on any thread. */
+        CompletionStage<?> claim(String containerId);
+
+        LinkHandler attach(Sender link);
+
+        LinkHandler attach(Receiver link);
+
+        /** Called when the connection ends, after the handlers' {@link LinkHandler#close} has been called. */
+        CompletionStage<?> close(End end);
+    }
+}

@@ -1,0 +1,63 @@
+package io.ngrid.amqp.server;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The I/O threads. They have no Netty group, because a group starts a global thread when it ends. */
+final class EventLoops {
+    private static final int MAX_THREADS = 4;
+
+    private final List<EventLoop> loops = new ArrayList<>();
+    private final AtomicInteger turn = new AtomicInteger();
+
+    EventLoops(ThreadFactory threads) {
+        int count = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+        try {
+            for (int i = 0; i < count; i++) {
+                loops.add(new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory()));
+            }
+        } catch (RuntimeException e) {
+            shutdown();
+            throw e;
+        }
+    }
+
+    EventLoop next() {
+        return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
+    }
+
+    /** Closes all channels, and lets the threads end. */
+    void shutdown() {
+        for (EventLoop loop : loops) {
+            var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Runs a task on a loop, unless the server has stopped. */
+    static void execute(EventLoop loop, Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            // Nothing is left that the task could act on.
+        }
+    }
+
+    /** Schedules a task on a loop, unless the server has stopped. */
+    static Future<?> schedule(EventLoop loop, Duration delay, Runnable task) {
+        try {
+            return loop.schedule(task, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.ngrid.amqp.server;
+
+import io.ngrid.amqp.destination.Destinations;
+import io.ngrid.amqp.destination.Directory;
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.End;
+import io.ngrid.amqp.link.LinkHandler;
+import io.ngrid.amqp.links.Links;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletionStage;
+import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.engine.Sender;
+
+/** Serves links from the queues and topics of a node. */
+final class GridBackend implements Backend {
+    private final Grid grid = new Grid();
+    private final Directory directory = new Directory(grid);
+
+    @Override
+    public void bind(NGridNode node) {
+        grid.bind(node);
+    }
+
+    @Override
+    public void unbind(NGridNode node) {
+        grid.unbind(node);
+    }
+
+    @Override
+    public Service open(Client client) {
+        Destinations destinations = directory.open(client);
+        Links links = new Links(client, grid, destinations);
+        return new Service() {
+            @Override
+            public CompletionStage<?> claim(String containerId) {
+                return destinations.claim(containerId);
+            }
+
+            @Override
+            public LinkHandler attach(Sender link) {
+                return links.attach(link);
+            }
+
+            @Override
+            public LinkHandler attach(Receiver link) {
+                return links.attach(link);
+            }
+
+            @Override
+            public CompletionStage<?> close(End end) {
+                return links.close(end);
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        try {
+            directory.close();
+        } finally {
+            grid.close();
+        }
+    }
+}

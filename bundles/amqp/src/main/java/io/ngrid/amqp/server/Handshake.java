@@ -1,0 +1,267 @@
+package io.ngrid.amqp.server;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.api.Printable;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import javax.net.ssl.SSLException;
+import org.apache.qpid.protonj2.buffer.ProtonBuffer;
+import org.apache.qpid.protonj2.buffer.ProtonBufferAllocator;
+import org.apache.qpid.protonj2.codec.CodecFactory;
+import org.apache.qpid.protonj2.codec.Decoder;
+import org.apache.qpid.protonj2.codec.Encoder;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.security.SaslChallenge;
+import org.apache.qpid.protonj2.types.security.SaslCode;
+import org.apache.qpid.protonj2.types.security.SaslInit;
+import org.apache.qpid.protonj2.types.security.SaslMechanisms;
+import org.apache.qpid.protonj2.types.security.SaslOutcome;
+import org.apache.qpid.protonj2.types.security.SaslResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a socket through SASL PLAIN and up to the client's open frame. The AMQP engine exists only after the login.
+ * Used only on the channel's loop, unless stated.
+ */
+final class Handshake implements FrameReader.Stage {
+    /** Leaves room for a token as the password. */
+    static final int MAX_SASL_FRAME = 8 << 10;
+
+    /** A failed login keeps its place among the handshakes for this time, which limits the rate of guesses. */
+    static final Duration PENALTY = Duration.ofSeconds(1);
+
+    private static final byte[] SASL_HEADER = {'A', 'M', 'Q', 'P', 3, 1, 0, 0};
+    private static final byte TLS_HANDSHAKE = 0x16;
+    private static final Symbol PLAIN = Symbol.valueOf("PLAIN");
+
+    private final ServerContext server;
+    private final Realm realm;
+    private final Channel channel;
+    private final FrameReader reader;
+    private final String address;
+    private final long started = System.nanoTime();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private @Nullable Future<?> timer;
+    private @Nullable Future<?> check;
+    private boolean challenged;
+    private boolean refused;
+    private boolean penalized;
+
+    Handshake(ServerContext server, Realm realm, Channel channel) {
+        this.server = server;
+        this.realm = realm;
+        this.channel = channel;
+        reader = new FrameReader(channel);
+        address = channel.remoteAddress() instanceof InetSocketAddress remote
+                ? NetUtil.toSocketAddressString(remote)
+                : "an unknown address";
+    }
+
+    /** Any thread. Completes when the connection is open or its socket is closed. */
+    CompletableFuture<Void> ended() {
+        return ended;
+    }
+
+    /** Any thread. */
+    long ageNanos() {
+        return System.nanoTime() - started;
+    }
+
+    void start(EventLoop loop, @Nullable ServerTls tls) {
+        reader.begin(this, FrameReader.SASL, MAX_SASL_FRAME);
+        try {
+            if (tls != null) {
+                channel.pipeline().addLast(tls.newHandler());
+            }
+            channel.pipeline().addLast(reader);
+            channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+        } catch (RuntimeException e) {
+            server.events().handshakeRefused(address, e.toString());
+            channel.unsafe().closeForcibly();
+            ended.complete(null);
+            return;
+        }
+        Duration limit = server.config().handshakeTimeout();
+        timer = EventLoops.schedule(
+                loop,
+                limit,
+                () -> cancel("it was not opened within handshake.timeout (" + limit.toMillis() + " ms)"));
+        var unused = loop.register(channel).addListener(registered -> {
+            if (!registered.isSuccess()) {
+                end();
+            }
+        });
+    }
+
+    /** Closes the socket, unless the handshake has ended. */
+    void cancel(String reason) {
+        if (!ended.isDone()) {
+            report(reason);
+            reader.closeNow();
+            end();
+        }
+    }
+
+    @Override
+    public void header(byte[] header) {
+        // A server answers every header with the one that it supports.
+        send(SASL_HEADER);
+        if (Arrays.equals(header, SASL_HEADER)) {
+            send(new SaslMechanisms().setSaslServerMechanisms(PLAIN));
+        } else if (header[0] == TLS_HANDSHAKE) {
+            refuse("it uses TLS, and this port does not; use amqp:// or set tls.certificate");
+        } else if (Arrays.equals(header, ServerConnection.AMQP_HEADER)) {
+            refuse("it skips SASL; give the client a user name and password");
+        } else {
+            refuse("it does not speak AMQP 1.0, but begins with " + HexFormat.of().formatHex(header));
+        }
+    }
+
+    @Override
+    public void frame(byte[] frame, int offset) {
+        Decoder decoder = CodecFactory.getSaslDecoder();
+        Object body = decoder.readObject(
+                ProtonBufferAllocator.defaultAllocator().copy(frame, offset, frame.length - offset),
+                decoder.newDecoderState());
+        if (!challenged && body instanceof SaslInit init) {
+            ProtonBuffer response = init.getInitialResponse();
+            if (!PLAIN.equals(init.getMechanism())) {
+                answer(SaslCode.AUTH);
+                refuse("it asks for the SASL mechanism " + Printable.value(init.getMechanism()) + ", not for PLAIN");
+            } else if (response == null || !response.isReadable()) {
+                challenged = true;
+                send(new SaslChallenge().setChallenge(new Binary(new byte[0])));
+            } else {
+                login(response);
+            }
+        } else if (challenged && body instanceof SaslResponse response) {
+            login(response.getResponse());
+        } else {
+            refuse("it sends an unexpected frame instead of logging in");
+        }
+    }
+
+    /** The response is the identity to act as, the user and the password, separated by NUL (RFC 4616). */
+    private void login(ProtonBuffer response) {
+        reader.pause();
+        String[] parts = response.toString(StandardCharsets.UTF_8).split("\0", -1);
+        if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
+            deny("a client", SaslCode.AUTH, "the user name or password is missing", null);
+        } else if (!parts[0].isEmpty() && !parts[0].equals(parts[1])) {
+            deny(parts[1], SaslCode.AUTH, "a user cannot act as another one", null);
+        } else {
+            CompletableFuture<Optional<Access>> result = realm.login(parts[1], parts[2]);
+            check = result;
+            penalized = true;
+            String user = parts[1];
+            var unused = result.whenComplete((access, failure) ->
+                    EventLoops.execute(channel.eventLoop(), () -> checked(user, access, failure)));
+        }
+    }
+
+    private void checked(String user, Optional<Access> access, @Nullable Throwable failure) {
+        if (ended.isDone()) {
+            return;
+        }
+        if (failure != null) {
+            deny(user, SaslCode.SYS_TEMP, "the authenticator could not check it", failure);
+        } else if (access.isEmpty()) {
+            deny(user, SaslCode.AUTH, "the user is unknown or the password is wrong", null);
+        } else if (!access.get().allowsAnything()) {
+            String reason = "none of the roles " + access.get().roles() + " has a permission; set role.ROLE.send or"
+                    + " role.ROLE.consume";
+            deny(user, SaslCode.AUTH, reason, null);
+        } else if (!channel.isActive()) {
+            end();
+        } else {
+            answer(SaslCode.OK);
+            ServerConnection connection = new ServerConnection(server, channel, reader, address, access.get(), this::end);
+            reader.begin(connection, FrameReader.AMQP, server.config().frameSizeMax());
+            var unused = channel.closeFuture().addListener(closed -> end());
+            reader.resume();
+        }
+    }
+
+    private void deny(String user, SaslCode code, String reason, @Nullable Throwable cause) {
+        refused = true;
+        penalized = true;
+        server.events().loginFailed(user, address, reason, cause);
+        var unused = EventLoops.schedule(channel.eventLoop(), PENALTY, () -> {
+            penalized = false;
+            if (channel.isActive()) {
+                answer(code);
+                reader.closeSoon();
+            } else {
+                end();
+            }
+        });
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        Throwable reason = cause.getCause() instanceof SSLException tls ? tls : cause;
+        refuse(
+                reason instanceof SSLException
+                        ? "TLS failed; the client must use amqps://: " + Printable.value(reason.getMessage())
+                        : reason instanceof Refusal ? String.valueOf(reason.getMessage()) : Printable.value(reason));
+    }
+
+    @Override
+    public void disconnected() {
+        if (!penalized) {
+            end();
+        }
+    }
+
+    private void refuse(String reason) {
+        report(reason);
+        reader.closeSoon();
+    }
+
+    private void report(String reason) {
+        if (!refused && !server.isClosing()) {
+            server.events().handshakeRefused(address, reason);
+        }
+        refused = true;
+    }
+
+    private void end() {
+        ended.complete(null);
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        if (check != null) {
+            check.cancel(false);
+        }
+    }
+
+    private void answer(SaslCode code) {
+        send(new SaslOutcome().setCode(code));
+    }
+
+    private void send(Object performative) {
+        ProtonBuffer frame = ProtonBufferAllocator.defaultAllocator().allocate(64);
+        frame.writeInt(0).writeByte((byte) 2).writeByte((byte) FrameReader.SASL).writeShort((short) 0);
+        Encoder encoder = CodecFactory.getSaslEncoder();
+        encoder.writeObject(frame, encoder.newEncoderState(), performative);
+        byte[] bytes = new byte[frame.getReadableBytes()];
+        frame.setInt(0, bytes.length).readBytes(bytes, 0, bytes.length);
+        send(bytes);
+    }
+
+    private void send(byte[] bytes) {
+        var unused = channel.writeAndFlush(Unpooled.copiedBuffer(bytes));
+    }
+}

@@ -1,0 +1,80 @@
+package io.ngrid.amqp.server;
+
+import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.link.Refusal;
+import java.util.Arrays;
+import java.util.Map;
+import org.apache.qpid.protonj2.engine.Connection;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+
+/** The content of the open frames. */
+final class Opening {
+    static final int MAX_CONTAINER_ID = 1_024;
+
+    private static final int MIN_FRAME_SIZE = 512;
+    private static final Symbol SOLE_CONNECTION = Symbol.valueOf("sole-connection-for-container");
+    private static final Symbol PRODUCT = Symbol.valueOf("product");
+
+    private Opening() {}
+
+    /** Sets what the server declares. */
+    static void prepare(Connection connection, ServerContext server) {
+        AmqpConfig config = server.config();
+        connection
+                .setContainerId(server.containerId())
+                .setMaxFrameSize(config.frameSizeMax())
+                .setChannelMax(config.sessionsMax() - 1)
+                // The specification asks for half of the real timeout, which leaves time for delays.
+                .setIdleTimeout(config.idleTimeout().toMillis() / 2)
+                .setProperties(Map.of(PRODUCT, "NGrid"))
+                .setOfferedCapabilities(
+                        SOLE_CONNECTION,
+                        Symbol.valueOf("ANONYMOUS-RELAY"),
+                        Symbol.valueOf("DELAYED_DELIVERY"),
+                        Symbol.valueOf("SHARED-SUBS"));
+    }
+
+    /** Checks what the client has declared. */
+    static void check(Connection connection) {
+        String containerId = connection.getRemoteContainerId();
+        long idleTimeout = connection.getRemoteIdleTimeout();
+        if (containerId == null || containerId.length() > MAX_CONTAINER_ID) {
+            throw invalid("The container ID is missing, or longer than " + MAX_CONTAINER_ID + " characters");
+        }
+        if (connection.getRemoteMaxFrameSize() < MIN_FRAME_SIZE) {
+            throw invalid("The client's maximum frame size must be at least " + MIN_FRAME_SIZE + " bytes");
+        }
+        if (idleTimeout != 0 && idleTimeout < IdleWatch.MIN_REMOTE_MILLIS) {
+            throw invalid("The client's idle timeout must be 0, or at least " + IdleWatch.MIN_REMOTE_MILLIS + " ms");
+        }
+    }
+
+    static boolean wantsSoleConnection(Connection connection) {
+        Symbol[] desired = connection.getRemoteDesiredCapabilities();
+        return desired != null && Arrays.asList(desired).contains(SOLE_CONNECTION);
+    }
+
+    /** Tells the client that a close follows the open, so that it reports that error as the result of connecting. */
+    static void openAsRefused(Connection connection) {
+        connection
+                .setProperties(Map.of(PRODUCT, "NGrid", Symbol.valueOf("amqp:connection-establishment-failed"), true))
+                .open();
+    }
+
+    /** Marks the refusal of a container ID, which a JMS client then reports as an invalid client ID. */
+    static ErrorCondition claimError(Refusal reason) {
+        ErrorCondition error = reason.error();
+        return reason.condition().equals(AmqpError.INVALID_FIELD)
+                ? new ErrorCondition(
+                        error.getCondition(),
+                        error.getDescription(),
+                        Map.of(Symbol.valueOf("invalid-field"), Symbol.valueOf("container-id")))
+                : error;
+    }
+
+    private static Refusal invalid(String message) {
+        return new Refusal(AmqpError.INVALID_FIELD, message);
+    }
+}

@@ -1,0 +1,93 @@
+package io.ngrid.amqp.server;
+
+import io.netty.util.NetUtil;
+import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.AmqpServer;
+import io.ngrid.api.Printable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the configured port open: it retries a port that cannot be opened, and reloads renewed TLS files. */
+final class PublicPort {
+    private static final Logger LOG = LoggerFactory.getLogger(AmqpServer.class);
+
+    private final ServerContext server;
+    private final AmqpConfig config;
+    private final EventLoops loops;
+    private final Realm realm;
+    private final @Nullable ServerTls tls;
+    private volatile @Nullable Listener listener;
+    private volatile @Nullable String problem;
+    private volatile int port = -1;
+    private boolean closed;
+
+    PublicPort(ServerContext server, EventLoops loops, Realm realm) {
+        this.server = server;
+        this.config = server.config();
+        this.loops = loops;
+        this.realm = realm;
+        tls = config.tlsCertificate().isPresent() ? new ServerTls(config) : null;
+    }
+
+    int port() {
+        return port;
+    }
+
+    String endpoint() {
+        return NetUtil.toSocketAddressString(config.host(), port > 0 ? port : config.port());
+    }
+
+    Optional<String> problem() {
+        return Optional.ofNullable(problem);
+    }
+
+    /** Blocks for files and name resolution. */
+    synchronized void maintain() {
+        if (closed) {
+            return;
+        }
+        try {
+            if (tls != null) {
+                tls.reload();
+            }
+            if (listener == null) {
+                Listener opened = Listener.open(resolve(), server, loops, realm, tls);
+                listener = opened;
+                problem = null;
+                port = opened.address().getPort();
+                LOG.info("The AMQP server listens on {} {} TLS", endpoint(), tls == null ? "without" : "with");
+            }
+            problem = null;
+        } catch (IOException | RuntimeException e) {
+            String text = Printable.message(
+                    listener == null
+                            ? "The AMQP server cannot listen on " + endpoint() + ", and keeps trying: " + e.getMessage()
+                            : "The AMQP server keeps its previous certificate: " + e.getMessage());
+            if (!text.equals(problem)) {
+                LOG.warn("{}", text);
+            }
+            problem = text;
+        }
+    }
+
+    private InetSocketAddress resolve() throws IOException {
+        InetAddress address = InetAddress.getByName(config.host());
+        if (!address.isLoopbackAddress() && tls == null && !config.insecure()) {
+            throw new IOException("an address beyond loopback requires tls.certificate, or insecure = true");
+        }
+        return new InetSocketAddress(address, config.port());
+    }
+
+    synchronized void close() {
+        closed = true;
+        Listener open = listener;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,452 @@
+package io.ngrid.amqp.server;
+
+import io.netty.channel.Channel;
+import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.Permission;
+import io.ngrid.amqp.link.Budget;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.End;
+import io.ngrid.amqp.link.Loop;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.api.ClientGateway.Counter;
+import io.ngrid.api.Printable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.qpid.protonj2.buffer.ProtonBufferAllocator;
+import org.apache.qpid.protonj2.engine.Connection;
+import org.apache.qpid.protonj2.engine.Engine;
+import org.apache.qpid.protonj2.engine.EngineFactory;
+import org.apache.qpid.protonj2.engine.EventHandler;
+import org.apache.qpid.protonj2.engine.IncomingDelivery;
+import org.apache.qpid.protonj2.engine.Link;
+import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.engine.exceptions.ProtocolViolationException;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A connection from its login to its end. Its state is used only on its loop; see {@link Client} for exceptions. */
+final class ServerConnection implements Client, FrameReader.Stage {
+    static final byte[] AMQP_HEADER = {'A', 'M', 'Q', 'P', 0, 1, 0, 0};
+
+    /** Applies to the handlers of the links, and again to the cleanups. */
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AmqpServer.class);
+
+    private final ServerContext server;
+    private final Channel channel;
+    private final FrameReader reader;
+    private final Access access;
+    private final Runnable handshakeDone;
+    private final long id;
+    private final ConnectionView view;
+    private final GuardedLoop loop;
+    private final Memory.Account budget;
+    private final Output output;
+    private final Engine engine = EngineFactory.PROTON.createNonSaslEngine();
+    private final Connection connection = engine.connection();
+    private final Sessions sessions;
+    private final List<Function<End, CompletionStage<?>>> cleanups = new ArrayList<>();
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private volatile String containerId = "";
+    private Backend.@Nullable Service service;
+    private @Nullable IdleWatch idleWatch;
+    private @Nullable End end;
+    private boolean cleanedUp;
+
+    ServerConnection(
+            ServerContext server,
+            Channel channel,
+            FrameReader reader,
+            String address,
+            Access access,
+            Runnable handshakeDone) {
+        this.server = server;
+        this.channel = channel;
+        this.reader = reader;
+        this.access = access;
+        this.handshakeDone = handshakeDone;
+        id = server.nextId();
+        sessions = new Sessions(this);
+        view = new ConnectionView(this, channel.eventLoop(), address, sessions::describe);
+        loop = newLoop(this::taskFailed);
+        budget = server.memory().open(loop);
+        output = new Output(
+                channel,
+                loop,
+                budget,
+                () -> abort(new Refusal(
+                        AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client keeps sending, but does not read the answers")));
+        sessions.install(engine);
+        engine.outputHandler((frame, written) -> {
+            output.write(frame);
+            if (written != null) {
+                // It recycles the frame's envelope, which the engine is still using.
+                EventLoops.execute(channel.eventLoop(), written);
+            }
+        });
+        engine.errorHandler(failed -> failed(failed.failureCause()));
+        Opening.prepare(connection, server);
+        connection.openHandler(opened -> loop.run(this::opened));
+        connection.closeHandler(closed -> stop(End.CONNECTION_CLOSED));
+        engine.start();
+    }
+
+    @Override
+    public void header(byte[] header) {
+        if (Arrays.equals(header, AMQP_HEADER)) {
+            ingest(header);
+        } else {
+            server.events().handshakeRefused(view.remoteAddress(), "it does not continue with AMQP 1.0 after SASL");
+            ingest(AMQP_HEADER);
+            stop(End.LOST);
+            reader.closeSoon();
+        }
+    }
+
+    @Override
+    public void frame(byte[] frame, int offset) {
+        ingest(frame);
+        view.changed();
+    }
+
+    private void ingest(byte[] bytes) {
+        engine.ingest(ProtonBufferAllocator.defaultAllocator().copy(bytes).convertToReadOnly());
+    }
+
+    private void opened() {
+        Opening.check(connection);
+        containerId = connection.getRemoteContainerId();
+        server.admit(this);
+        handshakeDone.run();
+        service = server.backend().open(this);
+        // Frames behind the open frame wait until the connection has been accepted.
+        reader.pause();
+        Backend.Service claimer = service;
+        CompletableFuture<?> claim = Opening.wantsSoleConnection(connection)
+                ? Stages.call(() -> claimer.claim(containerId))
+                : CompletableFuture.completedFuture(null);
+        var unused = claim.whenComplete((result, failure) -> loop.execute(() -> claimed(failure)));
+    }
+
+    private void claimed(@Nullable Throwable failure) {
+        if (failure != null) {
+            Refusal reason = Refusal.of(failure);
+            abort(reason, Opening.claimError(reason));
+        } else if (isOpen()) {
+            connection.open();
+            count(Counter.CONNECTIONS_ACCEPTED, 1);
+            view.show(connection.getRemoteProperties());
+            LOG.debug("Opened {}", this);
+            idleWatch = new IdleWatch(this, reader, output, connection.getRemoteIdleTimeout());
+            idleWatch.check();
+            reader.resume();
+        }
+    }
+
+    /** Stops reading while the connection holds too much, because credit that it has given cannot be taken back. */
+    void afterTransfer(ServerLink link) {
+        if (isOpen() && !budget.mayRead(link.isWithinMessage())) {
+            reader.pause();
+            Future<?> timer = loop.schedule(
+                    config().idleTimeout(),
+                    () -> abort(new Refusal(
+                            AmqpError.RESOURCE_LIMIT_EXCEEDED,
+                            "The server has had no memory for this connection's messages during idle.timeout: consume"
+                                    + " from full queues, send fewer messages at once, or raise buffer.max")));
+            budget.await(() -> budget.mayRead(link.isWithinMessage()), () -> {
+                timer.cancel(false);
+                reader.resume();
+            });
+        }
+    }
+
+    /** The client's input has caused the failure. */
+    @Override
+    public void failed(Throwable cause) {
+        Throwable root = cause;
+        while (root.getCause() != null && !(root instanceof Refusal)) {
+            root = root.getCause();
+        }
+        if (root instanceof Refusal || root instanceof Error) {
+            abort(Refusal.of(root));
+        } else {
+            Symbol condition = cause instanceof ProtocolViolationException violation
+                            && !AmqpError.INTERNAL_ERROR.equals(violation.getErrorCondition())
+                            && violation.getErrorCondition() != null
+                    ? violation.getErrorCondition()
+                    : AmqpError.NOT_ALLOWED;
+            abort(new Refusal(condition, "The client has sent an invalid frame: " + root.getMessage(), cause));
+        }
+    }
+
+    private void taskFailed(Throwable cause) {
+        if (isOpen()) {
+            abort(Refusal.of(cause));
+        } else {
+            failedAfterEnd(cause);
+        }
+    }
+
+    void failedAfterEnd(Throwable cause) {
+        if (!(Refusal.of(cause).condition().equals(AmqpError.INTERNAL_ERROR)) || isServerClosing()) {
+            LOG.debug("A cleanup of {} was refused", this, Printable.trace(cause));
+        } else {
+            server.events().failed("A cleanup of " + this + " has failed", cause);
+        }
+    }
+
+    @Override
+    public void disconnected() {
+        stop(End.LOST);
+        stopHeartbeats();
+    }
+
+    @Override
+    public void abort(Refusal reason) {
+        abort(reason, reason.error());
+    }
+
+    private void abort(Refusal reason, ErrorCondition error) {
+        if (isOpen()) {
+            server.events().ended(toString(), reason);
+            if (!view.isShown()) {
+                count(Counter.CONNECTIONS_REFUSED, 1);
+            }
+            stop(End.LOST);
+            sendClose(error);
+        }
+    }
+
+    /** Ends the connection through no fault of its client. Any thread. */
+    void dismiss(Refusal reason) {
+        loop.execute(() -> {
+            if (isOpen()) {
+                LOG.debug("Closing {}: {}", this, reason.getMessage());
+                stop(End.LOST);
+                sendClose(reason.error());
+            }
+        });
+    }
+
+    private void stop(End how) {
+        if (end != null) {
+            return;
+        }
+        end = how;
+        view.hide();
+        reader.discard();
+        budget.stopWaiting();
+        CompletableFuture<Void> links = sessions.stop(how);
+        Backend.Service closing = service;
+        CompletableFuture<?> released =
+                closing == null ? links : CompletableFuture.allOf(links, Stages.call(() -> closing.close(how)));
+        Stages.then(released, loop, CLEANUP_TIMEOUT, failure -> cleanUp(how, failure));
+    }
+
+    private void cleanUp(End how, @Nullable Throwable linkFailure) {
+        cleanedUp = true;
+        List<CompletableFuture<?>> running = new ArrayList<>();
+        cleanups.forEach(cleanup -> running.add(Stages.call(() -> cleanup.apply(how))));
+        cleanups.clear();
+        Stages.then(Stages.all(running), loop, CLEANUP_TIMEOUT, failure -> {
+            Throwable first = linkFailure != null ? linkFailure : failure;
+            if (first != null) {
+                failedAfterEnd(first);
+            }
+            if (how == End.CONNECTION_CLOSED) {
+                server.remove(this);
+                sendClose(linkFailure == null ? null : Refusal.of(linkFailure).error());
+            }
+            var unused = channel.closeFuture().addListener(closed -> finish());
+        });
+    }
+
+    private void finish() {
+        budget.close();
+        server.remove(this);
+        finished.complete(null);
+        LOG.debug("Closed {}", this);
+    }
+
+    private void sendClose(@Nullable ErrorCondition error) {
+        stopHeartbeats();
+        try {
+            if (!engine.isFailed()) {
+                if (!connection.isLocallyOpen()) {
+                    Opening.openAsRefused(connection);
+                }
+                connection.setCondition(error).close();
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot send the close frame of {}", this, e);
+        }
+        reader.closeSoon();
+    }
+
+    private void stopHeartbeats() {
+        if (idleWatch != null) {
+            idleWatch.stop();
+        }
+    }
+
+    /** Uses the engine, unless the connection has ended. A frame that cannot be written ends it. */
+    void write(Runnable action) {
+        if (isOpen()) {
+            loop.run(action);
+        }
+    }
+
+    void linkRefused(Link<?> link, Refusal reason) {
+        server.events().ended("the link " + Printable.value(link.getName()) + " of " + this, reason);
+    }
+
+    GuardedLoop newLoop(Consumer<Throwable> onFailure) {
+        return new GuardedLoop(channel.eventLoop(), view::changed, onFailure);
+    }
+
+    Backend.Service service() {
+        return Objects.requireNonNull(service);
+    }
+
+    Access access() {
+        return access;
+    }
+
+    ConnectionView view() {
+        return view;
+    }
+
+    /** Completes when the handlers have cleaned up and the socket is closed. Any thread. */
+    CompletableFuture<Void> finished() {
+        return finished;
+    }
+
+    @Override
+    public long id() {
+        return id;
+    }
+
+    @Override
+    public String containerId() {
+        return containerId;
+    }
+
+    @Override
+    public String user() {
+        return access.user();
+    }
+
+    @Override
+    public AmqpConfig config() {
+        return server.config();
+    }
+
+    @Override
+    public Connection connection() {
+        return connection;
+    }
+
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
+    @Override
+    public Loop loop(Link<?> link) {
+        return ServerLink.of(link).loop();
+    }
+
+    @Override
+    public <T> EventHandler<T> guarded(Link<?> link, EventHandler<T> handler) {
+        GuardedLoop guard = ServerLink.of(link).loop();
+        return event -> guard.run(() -> handler.handle(event));
+    }
+
+    @Override
+    public void onMessage(Receiver link, BiConsumer<IncomingDelivery, byte[]> handler) {
+        ServerLink.of(link).onMessage(handler);
+    }
+
+    @Override
+    public boolean isAllowed(Permission permission, String address) {
+        return access.allows(permission, address);
+    }
+
+    @Override
+    public void authorize(Permission permission, String address) {
+        access.check(permission, address);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return end == null;
+    }
+
+    @Override
+    public boolean isWritable() {
+        return isOpen() && output.isWritable();
+    }
+
+    @Override
+    public void onWritable(Runnable task) {
+        output.onWritable(() -> {
+            if (isOpen()) {
+                task.run();
+            }
+        });
+    }
+
+    @Override
+    public Budget budget() {
+        return budget;
+    }
+
+    @Override
+    public void refuse(Link<?> link, Refusal reason) {
+        ServerLink.of(link).refuse(reason);
+    }
+
+    @Override
+    public void onClose(Function<End, CompletionStage<?>> cleanup) {
+        if (cleanedUp) {
+            var unused = cleanup.apply(Objects.requireNonNull(end));
+        } else {
+            cleanups.add(cleanup);
+        }
+    }
+
+    @Override
+    public boolean isServerClosing() {
+        return server.isClosing();
+    }
+
+    @Override
+    public void count(Counter counter, long amount) {
+        server.events().add(counter, amount);
+    }
+
+    @Override
+    public void openTransactions(int count) {
+        view.setOpenTransactions(count);
+    }
+
+    @Override
+    public String toString() {
+        return "AMQP connection " + id + " of " + Printable.value(user()) + " from " + view.remoteAddress();
+    }
+}

@@ -1,0 +1,122 @@
+package io.ngrid.amqp.server;
+
+import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.LocalLogin;
+import io.ngrid.amqp.link.Refusal;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.ConnectionError;
+
+/** What the connections of a server share, and the list of the open ones. Thread-safe. */
+final class ServerContext {
+    /** A restarted server does not reuse the ID of a connection that an operator is about to close. */
+    private static final AtomicLong LAST_ID = new AtomicLong();
+
+    private final AmqpConfig config;
+    private final Backend backend;
+    private final Events events = new Events();
+    private final Memory memory;
+    private final LocalRealm localRealm;
+    private final String containerId = "ngrid-" + UUID.randomUUID();
+    private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
+    private volatile boolean closing;
+    private int limited;
+
+    ServerContext(AmqpConfig config, Backend backend) {
+        this.config = config;
+        this.backend = backend;
+        memory = new Memory(config.bufferMax());
+        localRealm = new LocalRealm(config, this::revoked);
+    }
+
+    AmqpConfig config() {
+        return config;
+    }
+
+    Backend backend() {
+        return backend;
+    }
+
+    Events events() {
+        return events;
+    }
+
+    Memory memory() {
+        return memory;
+    }
+
+    LocalRealm localRealm() {
+        return localRealm;
+    }
+
+    String containerId() {
+        return containerId;
+    }
+
+    long nextId() {
+        return LAST_ID.incrementAndGet();
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /**
+     * Lists a connection. Remote clients cannot use up the places of the process's own connections.
+     *
+     * @throws Refusal if it may not open
+     */
+    synchronized void admit(ServerConnection connection) {
+        LocalLogin credential = connection.access().credential();
+        if (closing) {
+            throw shutdown();
+        }
+        if (credential != null && !localRealm.isValid(credential)) {
+            throw revocation();
+        }
+        if (credential == null) {
+            if (limited >= config.connectionsMax()) {
+                throw new Refusal(
+                        AmqpError.RESOURCE_LIMIT_EXCEEDED,
+                        "The server has reached connections.max (" + limited + "): reuse connections, or raise it");
+            }
+            limited++;
+        }
+        connections.add(connection);
+    }
+
+    synchronized void remove(ServerConnection connection) {
+        if (connections.remove(connection) && connection.access().credential() == null) {
+            limited--;
+        }
+    }
+
+    List<ServerConnection> connections() {
+        return List.copyOf(connections);
+    }
+
+    /** Admits no more connections. */
+    synchronized void beginClosing() {
+        closing = true;
+    }
+
+    static Refusal shutdown() {
+        return new Refusal(ConnectionError.CONNECTION_FORCED, "The server is closing: connect to another node");
+    }
+
+    private synchronized void revoked(LocalLogin credential) {
+        for (ServerConnection connection : connections) {
+            if (credential.equals(connection.access().credential())) {
+                connection.dismiss(revocation());
+            }
+        }
+    }
+
+    private static Refusal revocation() {
+        return new Refusal(ConnectionError.CONNECTION_FORCED, "The connection's local login has been revoked");
+    }
+}

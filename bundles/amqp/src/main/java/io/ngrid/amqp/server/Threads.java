@@ -1,0 +1,65 @@
+package io.ngrid.amqp.server;
+
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates a server's threads, so that it can wait for the end of all of them. */
+final class Threads {
+    private static final Logger LOG = LoggerFactory.getLogger(Threads.class);
+
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
+    ThreadFactory factory(String purpose) {
+        AtomicInteger count = new AtomicInteger();
+        return task -> {
+            Thread thread = new FastThreadLocalThread(task, "ngrid-amqp-" + purpose + "-" + count.incrementAndGet());
+            thread.setDaemon(true);
+            thread.setContextClassLoader(Threads.class.getClassLoader());
+            threads.removeIf(old -> old.getState() == Thread.State.TERMINATED);
+            threads.add(thread);
+            return thread;
+        };
+    }
+
+    void join(Duration limit) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        for (Thread thread : threads) {
+            await(Duration.ofNanos(deadline - System.nanoTime()), nanos -> {
+                TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
+                return !thread.isAlive();
+            });
+            if (thread.isAlive()) {
+                LOG.warn("The AMQP server has closed, but its thread {} is still running", thread.getName());
+            }
+        }
+    }
+
+    /** A wait for some nanoseconds, which returns whether it has succeeded. */
+    interface Wait {
+        boolean isOver(long nanos) throws InterruptedException;
+    }
+
+    /** Waits in spite of interrupts, and preserves the interrupt flag. */
+    static void await(Duration limit, Wait wait) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        boolean interrupted = false;
+        boolean over = false;
+        while (!over && deadline - System.nanoTime() > 0) {
+            try {
+                over = wait.isOver(deadline - System.nanoTime());
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
