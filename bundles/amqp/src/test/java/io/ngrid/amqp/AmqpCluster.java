@@ -1,5 +1,7 @@
 package io.ngrid.amqp;
 
+import static org.awaitility.Awaitility.await;
+
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
@@ -27,6 +29,8 @@ public final class AmqpCluster implements AutoCloseable {
     public static final String USER = "tester";
 
     public static final String PASSWORD = "secret";
+
+    private static final int TOPICS_LEVEL = 10;
 
     private final List<NGridConfig> nodeConfigs = new ArrayList<>();
     private final List<AmqpConfig> serverConfigs = new ArrayList<>();
@@ -92,7 +96,8 @@ public final class AmqpCluster implements AutoCloseable {
     }
 
     private static void awaitReady(NGridNode node) {
-        AWAIT
+        await().atMost(Timeouts.HANG)
+                .until(() -> node.canServe() && node.featureLevel() >= TOPICS_LEVEL);
     }
 
     public NGridNode node(int number) {

@@ -28,8 +28,5 @@ interface Backend {
         LinkHandler attach(Sender link);
 
         LinkHandler attach(Receiver link);
-
-        /** Called when the connection ends, after the handlers' {@link LinkHandler#close} has been called. */
-        CompletionStage<?> close(End end);
     }
 }

@@ -46,11 +46,6 @@ final class GridBackend implements Backend {
             public LinkHandler attach(Receiver link) {
                 return links.attach(link);
             }
-
-            @Override
-            public CompletionStage<?> close(End end) {
-                return links.close(end);
-            }
         };
     }
 

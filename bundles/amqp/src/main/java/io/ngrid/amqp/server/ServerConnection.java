@@ -251,11 +251,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
         view.hide();
         reader.discard();
         budget.stopWaiting();
-        CompletableFuture<Void> links = sessions.stop(how);
-        Backend.Service closing = service;
-        CompletableFuture<?> released =
-                closing == null ? links : CompletableFuture.allOf(links, Stages.call(() -> closing.close(how)));
-        Stages.then(released, loop, CLEANUP_TIMEOUT, failure -> cleanUp(how, failure));
+        Stages.then(sessions.stop(how), loop, CLEANUP_TIMEOUT, failure -> cleanUp(how, failure));
     }
 
     private void cleanUp(End how, @Nullable Throwable linkFailure) {
