@@ -1,7 +1,6 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Client;
-import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.api.NGridNode;
 import java.util.concurrent.CompletionStage;
