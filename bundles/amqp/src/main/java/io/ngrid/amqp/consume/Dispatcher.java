@@ -1,0 +1,302 @@
+package io.ngrid.amqp.consume;
+
+import io.ngrid.amqp.destination.Feed;
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.api.NGridException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.qpid.protonj2.engine.Sender;
+import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves messages from a queue to a link, as far as the client has credit and reads. One read is in flight at a time, so
+ * messages keep the queue's order. Use it only on the connection's loop.
+ */
+final class Dispatcher {
+    private static final Duration RETRY = Duration.ofMillis(500);
+
+    /** Without a cluster, a drain is answered after this time, before its client gives the link up. */
+    private static final Duration MAX_DRAIN = Duration.ofSeconds(20);
+
+    /** What a read has leased beyond this size is released, because large messages can follow small ones. */
+    private static final long MAX_OUTBOX_BYTES = 8 << 20;
+
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+
+    private final Client client;
+    private final Sender link;
+    private final Feed feed;
+    private final Reader reader;
+    private final Leases leases;
+    private final Settler settler;
+    private final Outbox outbox;
+    private final Following following;
+    private final BooleanSupplier paused;
+
+    /** Completes when the latest read has been dealt with. */
+    private CompletableFuture<?> reading = DONE;
+
+    /** Ends the wait of the latest read. */
+    private CompletableFuture<@Nullable Void> stop = new CompletableFuture<>();
+
+    private @Nullable Future<?> drainTimeout;
+    private long flows;
+    private String problem = "";
+    private boolean scheduled;
+    private boolean awaitingSocket;
+    private boolean closed;
+
+    Dispatcher(
+            Client client,
+            Sender link,
+            Feed feed,
+            Reader reader,
+            Leases leases,
+            Settler settler,
+            BooleanSupplier paused) {
+        this.client = client;
+        this.link = link;
+        this.feed = feed;
+        this.reader = reader;
+        this.leases = leases;
+        this.settler = settler;
+        this.paused = paused;
+        this.outbox = new Outbox(client, link, settler);
+        this.following = new Following(client, this::wake);
+    }
+
+    /** Reacts to a change of the link's credit or the session's window. */
+    void onFlow() {
+        flows++;
+        if (link.isDraining()) {
+            following.drain();
+        }
+        wake();
+    }
+
+    /** Reacts to the client's decision on a message. */
+    void onDecision(boolean inTransaction) {
+        following.decided(inTransaction);
+        wake();
+    }
+
+    /** Continues after the frames that have arrived together. */
+    void wake() {
+        if (!scheduled) {
+            scheduled = true;
+            client.loop(link).execute(() -> {
+                scheduled = false;
+                advance();
+            });
+        }
+    }
+
+    private void advance() {
+        if (closed || !client.isOpen()) {
+            return;
+        }
+        outbox.write();
+        if (link.getCredit() <= 0 || !client.budget().hasRoom()) {
+            outbox.releaseLeased();
+        }
+        awaitSocket();
+        watchDrain();
+        if (!leases.hasGroups()) {
+            following.clear();
+        }
+        boolean wants = outbox.isEmpty() && outbox.isOpen() && !paused.getAsBoolean();
+        boolean follows = wants && leases.hasGroups() && following.isDue();
+        if (!wants || follows || link.isDraining()) {
+            stop.complete(null);
+        }
+        if (wants && reading.isDone()) {
+            // A drain must see the messages that acknowledgements have freed in their groups.
+            CompletableFuture<?> earlier = link.isDraining() ? settler.all() : settler.returns();
+            reading = !earlier.isDone() ? earlier : follows ? follow() : read();
+            var unused = reading.whenComplete((ignored, failure) -> wake());
+        }
+    }
+
+    private void awaitSocket() {
+        if (!client.isWritable() && !awaitingSocket) {
+            awaitingSocket = true;
+            client.onWritable(() -> {
+                awaitingSocket = false;
+                wake();
+            });
+        }
+    }
+
+    private void watchDrain() {
+        boolean draining = link.isDraining() && link.getCredit() > 0;
+        if (draining && drainTimeout == null) {
+            drainTimeout = client.loop(link).schedule(MAX_DRAIN, () -> {
+                drainTimeout = null;
+                drained();
+                wake();
+            });
+        } else if (!draining) {
+            cancelDrainTimeout();
+        }
+    }
+
+    private void cancelDrainTimeout() {
+        if (drainTimeout != null) {
+            drainTimeout.cancel(false);
+            drainTimeout = null;
+        }
+    }
+
+    private void drained() {
+        if (!closed && client.isOpen() && outbox.isEmpty() && link.isDraining()) {
+            link.drained();
+            cancelDrainTimeout();
+        }
+    }
+
+    /** It does not wait for memory, which its own connection's messages for this full queue may occupy. */
+    private int wanted() {
+        return client.budget().hasRoom() ? link.getCredit() : 1;
+    }
+
+    private CompletableFuture<?> read() {
+        boolean draining = link.isDraining();
+        long flow = flows;
+        stop = draining ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+        return handle(reader.read(wanted(), stop), batch -> {
+            if (draining && batch.exhausted() && flow == flows && !paused.getAsBoolean()) {
+                drained();
+            }
+            return take(batch, false);
+        });
+    }
+
+    private CompletableFuture<?> follow() {
+        long interruptions = leases.interruptions();
+        following.clear();
+        return handle(reader.follow(leases.lastOfGroups(), wanted()), batch -> {
+            following.answered(!batch.exhausted());
+            return take(batch, interruptions != leases.interruptions());
+        });
+    }
+
+    private CompletableFuture<?> handle(CompletableFuture<Batch> read, Function<Batch, CompletableFuture<?>> then) {
+        return read.handleAsync((batch, failure) -> failure == null ? then.apply(batch) : failed(failure), client.loop())
+                .thenCompose(next -> next)
+                .whenCompleteAsync(
+                        (ignored, failure) -> {
+                            if (failure != null) {
+                                client.refuse(link, Refusal.of(failure));
+                            }
+                        },
+                        client.loop());
+    }
+
+    /** Ends the link if its queue is gone, and otherwise tries again after a pause. */
+    private CompletableFuture<?> failed(Throwable failure) {
+        Throwable cause = Grid.cause(failure);
+        if (closed) {
+            return DONE;
+        } else if (!(cause instanceof NGridException)) {
+            return CompletableFuture.failedFuture(cause);
+        }
+        problem = String.valueOf(cause.getMessage());
+        CompletableFuture<@Nullable Void> pause = new CompletableFuture<>();
+        var unused = client.loop().schedule(RETRY, () -> pause.complete(null));
+        return feed.verify().exceptionallyCompose(Dispatcher::onlyRefusal).thenCompose(ignored -> pause);
+    }
+
+    private static <T> CompletableFuture<T> onlyRefusal(Throwable failure) {
+        return Grid.cause(failure) instanceof Refusal
+                ? CompletableFuture.failedFuture(failure)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** @param outdated whether the messages may follow one that has been returned since */
+    private CompletableFuture<?> take(Batch batch, boolean outdated) {
+        problem = "";
+        CompletableFuture<?> taken = DONE;
+        long bytes = 0;
+        int credit = closed || outdated || paused.getAsBoolean() ? 0 : link.getCredit();
+        Set<String> returnedGroups = new HashSet<>();
+        for (Batch.Item item : batch.items()) {
+            if (item.delivery() == null) {
+                send(item.message(), null);
+                continue;
+            }
+            Lease lease = leases.add(item.delivery());
+            if (item.fate() == Batch.Fate.RELEASE
+                    || returnedGroups.contains(lease.group)
+                    || credit <= 0
+                    || bytes >= MAX_OUTBOX_BYTES) {
+                giveBack(item, lease, returnedGroups);
+            } else if (item.fate() == Batch.Fate.DISCARD) {
+                taken = settler.ack(lease);
+            } else if (item.fate() == Batch.Fate.EXPIRE) {
+                taken = settler.reject(lease, "it had expired when it was sent");
+            } else {
+                credit--;
+                bytes += item.message().size();
+                taken = deliver(item.message(), lease, taken);
+            }
+        }
+        if (!closed && !batch.items().isEmpty()) {
+            following.found(link.isDraining());
+        }
+        return taken;
+    }
+
+    private void giveBack(Batch.Item item, Lease lease, Set<String> returnedGroups) {
+        var unused = settler.release(lease);
+        if (lease.group != null) {
+            returnedGroups.add(lease.group);
+            if (item.fate() == Batch.Fate.RELEASE) {
+                leases.unfollow(lease.group);
+            }
+        }
+    }
+
+    /** A client that wants settled messages gets each at most once, so they are acknowledged first. */
+    private CompletableFuture<?> deliver(Message message, Lease lease, CompletableFuture<?> earlier) {
+        if (link.getSenderSettleMode() != SenderSettleMode.SETTLED) {
+            send(message, lease);
+            return earlier;
+        }
+        return settler.ack(lease).thenAccept(result -> {
+            if (result != Settler.Result.STALE) {
+                send(message, null);
+            }
+        });
+    }
+
+    private void send(Message message, @Nullable Lease lease) {
+        if (!closed) {
+            outbox.add(message, lease);
+            wake();
+        }
+    }
+
+    /** Returns why the link gets no messages although it has credit, or an empty string. */
+    String blocked() {
+        return outbox.isEmpty() || link.getCredit() <= 0 ? problem : "the client does not read";
+    }
+
+    /** Stops, and returns a future that completes when nothing more can be leased. */
+    CompletableFuture<?> close() {
+        closed = true;
+        stop.complete(null);
+        following.reset();
+        cancelDrainTimeout();
+        outbox.close();
+        return reading.handle((ignored, failure) -> true);
+    }
+}

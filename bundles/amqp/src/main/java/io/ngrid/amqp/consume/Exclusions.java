@@ -1,0 +1,26 @@
+package io.ngrid.amqp.consume;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** The latest elements that a client has refused, and that its link must not get again. Thread-safe. */
+final class Exclusions {
+    private static final int MAX = 10_000;
+
+    private final Set<Long> sequences = new LinkedHashSet<>();
+
+    synchronized void add(long sequence) {
+        sequences.add(sequence);
+        if (sequences.size() > MAX) {
+            sequences.remove(sequences.iterator().next());
+        }
+    }
+
+    synchronized boolean contains(long sequence) {
+        return sequences.contains(sequence);
+    }
+
+    synchronized boolean isEmpty() {
+        return sequences.isEmpty();
+    }
+}

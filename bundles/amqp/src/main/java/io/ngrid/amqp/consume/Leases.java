@@ -1,0 +1,175 @@
+package io.ngrid.amqp.consume;
+
+import io.ngrid.amqp.destination.Feed;
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** What one consumer holds. It renews the leases until they are settled. Use it only on the connection's loop. */
+final class Leases {
+    private static final int RENEWALS_PER_LEASE = 3;
+    private static final Duration RETRY = Duration.ofMillis(250);
+
+    private final Client client;
+    private final Grid grid;
+    private final Feed feed;
+    private final Set<Lease> held = new LinkedHashSet<>();
+
+    /** The valid leases of each group by sequence. The groups are in the order in which they were last followed. */
+    private final Map<String, NavigableMap<Long, Lease>> groups = new LinkedHashMap<>();
+
+    /** The groups whose next message the consumer does not want. */
+    private final Set<String> unfollowed = new HashSet<>();
+
+    private final CompletableFuture<@Nullable Void> empty = new CompletableFuture<>();
+    private long interruptions;
+    private boolean renewing;
+    private boolean closed;
+
+    Leases(Client client, Grid grid, Feed feed) {
+        this.client = client;
+        this.grid = grid;
+        this.feed = feed;
+    }
+
+    Lease add(Delivery<byte[]> delivery) {
+        Lease lease = new Lease(delivery);
+        held.add(lease);
+        if (lease.group != null) {
+            groups.computeIfAbsent(lease.group, group -> new TreeMap<>()).put(delivery.sequence(), lease);
+        }
+        if (!renewing) {
+            renewAfter(interval());
+        }
+        return lease;
+    }
+
+    /** Forgets a lease that has ended. */
+    void remove(Lease lease) {
+        held.remove(lease);
+        NavigableMap<Long, Lease> group = groups.get(lease.group);
+        if (group != null && group.remove(lease.delivery.sequence(), lease)) {
+            removeIfEmpty(lease.group, group);
+        }
+        if (closed && held.isEmpty()) {
+            empty.complete(null);
+        }
+    }
+
+    /** Notes that an element returns to the queue, which takes the later ones of its group with it. */
+    void returning(Lease lease) {
+        NavigableMap<Long, Lease> group = groups.get(lease.group);
+        if (group != null && group.remove(lease.delivery.sequence(), lease)) {
+            Map<Long, Lease> later = group.tailMap(lease.delivery.sequence(), false);
+            later.values().forEach(follower -> follower.stale = true);
+            later.clear();
+            removeIfEmpty(lease.group, group);
+            interruptions++;
+        }
+    }
+
+    /** Returns a number that changes whenever a message of a group is returned. */
+    long interruptions() {
+        return interruptions;
+    }
+
+    /** Stops following a group until none of its messages is held. */
+    void unfollow(@Nullable String group) {
+        if (group != null && groups.containsKey(group)) {
+            unfollowed.add(group);
+        }
+    }
+
+    boolean hasGroups() {
+        return groups.size() > unfollowed.size();
+    }
+
+    /** Returns the last delivery of as many groups as one call can follow. The groups take turns. */
+    List<Delivery<byte[]>> lastOfGroups() {
+        List<String> chosen = groups.keySet().stream()
+                .filter(group -> !unfollowed.contains(group))
+                .limit(DistributedQueue.MAX_RECEIVE)
+                .toList();
+        List<Delivery<byte[]>> last = new ArrayList<>();
+        for (String name : chosen) {
+            NavigableMap<Long, Lease> group = Objects.requireNonNull(groups.remove(name));
+            groups.put(name, group);
+            last.add(group.lastEntry().getValue().delivery);
+        }
+        return last;
+    }
+
+    List<Lease> withClient() {
+        return held.stream().filter(lease -> lease.withClient).toList();
+    }
+
+    int size() {
+        return held.size();
+    }
+
+    /** Returns a future that completes when the last lease has ended. No lease may be added afterwards. */
+    CompletableFuture<?> close() {
+        closed = true;
+        if (held.isEmpty()) {
+            empty.complete(null);
+        }
+        return empty;
+    }
+
+    private void removeIfEmpty(@Nullable String name, Map<Long, Lease> group) {
+        if (group.isEmpty()) {
+            groups.remove(name);
+            unfollowed.remove(name);
+        }
+    }
+
+    private Duration interval() {
+        return client.config().lease().dividedBy(RENEWALS_PER_LEASE);
+    }
+
+    private void renewAfter(Duration delay) {
+        renewing = true;
+        var unused = client.loop().schedule(delay, this::renew);
+    }
+
+    private void renew() {
+        List<Lease> all = List.copyOf(held);
+        if (all.isEmpty()) {
+            renewing = false;
+            return;
+        }
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int first = 0; first < all.size(); first += NGridNode.MAX_PARTS) {
+            calls.add(renew(all.subList(first, Math.min(all.size(), first + NGridNode.MAX_PARTS))));
+        }
+        var unused = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .whenCompleteAsync((ignored, failure) -> renewAfter(failure == null ? interval() : RETRY), client.loop());
+    }
+
+    private CompletableFuture<?> renew(List<Lease> leases) {
+        Map<Delivery<byte[]>, Lease> byDelivery = new IdentityHashMap<>();
+        leases.forEach(lease -> byDelivery.put(lease.delivery, lease));
+        List<Delivery<byte[]>> deliveries = List.copyOf(byDelivery.keySet());
+        Duration duration = client.config().lease();
+        return grid.call(node -> feed.queue(node).extendAllAsync(deliveries, duration))
+                .thenAcceptAsync(
+                        stale -> stale.forEach(delivery -> Objects.requireNonNull(byDelivery.get(delivery)).stale = true),
+                        client.loop());
+    }
+}

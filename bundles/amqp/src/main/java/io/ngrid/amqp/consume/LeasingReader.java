@@ -1,0 +1,157 @@
+package io.ngrid.amqp.consume;
+
+import io.ngrid.amqp.destination.Feed;
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.message.Messages;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueElement;
+import io.ngrid.api.QueueScan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Leases the messages of a consumer. One that wants only some elements of a queue scans them, and leases the matches.
+ *
+ * <p>A read asks for one element, and for twice as many after each read that was filled. Waiting consumers therefore take
+ * turns whatever their credit. The size of an element is unknown until it arrives, so the largest read is small.
+ */
+final class LeasingReader implements Reader {
+    private static final int MAX_READ = 32;
+    private static final int READ_BYTES = 1 << 20;
+    private static final int MAX_PAGE = 256;
+    private static final Duration WAIT = Duration.ofMinutes(1);
+
+    private final Grid grid;
+    private final Feed feed;
+    private final Duration lease;
+    private final Exclusions exclusions;
+    private final Scanner scanner;
+    private volatile int limit = 1;
+    private volatile int followLimit = 1;
+
+    /** The number of elements that a scan reads beyond those that are wanted. */
+    private volatile int lookahead;
+
+    LeasingReader(Grid grid, Feed feed, Duration lease, Exclusions exclusions) {
+        this.grid = grid;
+        this.feed = feed;
+        this.lease = lease;
+        this.exclusions = exclusions;
+        this.scanner = new Scanner(feed);
+    }
+
+    @Override
+    public CompletableFuture<Batch> read(int max, CompletableFuture<?> stop) {
+        int count = Math.min(max, limit);
+        boolean waits = !stop.isDone();
+        boolean chooses = !exclusions.isEmpty() || !(feed.selector().isAll() || feed.discardsUnmatched());
+        CompletableFuture<Batch> read = grid.call(node -> {
+            if (waits && stop.isDone()) {
+                return CompletableFuture.completedFuture(Batch.AGAIN);
+            }
+            return chooses
+                    ? choose(node, count, waits, stop)
+                    : feed.queue(node).receiveAsync(count, WAIT, lease, stop).thenApply(this::batch);
+        });
+        return read.thenCompose(batch -> {
+            limit = nextLimit(batch, count, limit);
+            return verified(batch);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Batch> follow(List<Delivery<byte[]>> held, int max) {
+        int count = Math.min(max, followLimit);
+        return grid.call(node -> feed.queue(node).receiveFollowingAsync(held, count, lease).thenApply(this::batch))
+                .thenCompose(batch -> {
+                    followLimit = batch.exhausted() ? followLimit : nextLimit(batch, count, followLimit);
+                    return verified(batch);
+                });
+    }
+
+    private static int nextLimit(Batch batch, int asked, int limit) {
+        if (batch.items().size() < asked) {
+            return Math.max(1, batch.items().size());
+        }
+        int largest = batch.items().stream().mapToInt(item -> item.message().size()).max().orElse(0);
+        int doubled = Math.min(MAX_READ, Math.max(limit, 2 * asked));
+        return Math.min(doubled, Math.max(1, READ_BYTES / (largest + 1)));
+    }
+
+    private CompletableFuture<Batch> choose(NGridNode node, int count, boolean waits, CompletableFuture<?> stop) {
+        QueueScan<byte[]> scan = scanner.on(node);
+        int page = count + lookahead;
+        return (waits ? Scanner.await(scan, page, WAIT, stop) : scan.nextAsync(page, Duration.ZERO))
+                .thenCompose(elements -> {
+                    List<Long> chosen = matches(scan, elements, count);
+                    if (chosen.isEmpty()) {
+                        return CompletableFuture.completedFuture(elements.isEmpty() ? Batch.NOTHING : Batch.AGAIN);
+                    }
+                    // Another consumer may have been faster, which says nothing about the other elements.
+                    return feed.queue(node)
+                            .receiveChosenAsync(chosen, lease)
+                            .thenApply(deliveries -> deliveries.isEmpty() ? Batch.AGAIN : batch(deliveries));
+                });
+    }
+
+    private List<Long> matches(QueueScan<byte[]> scan, List<QueueElement<byte[]>> elements, int count) {
+        List<Long> chosen = new ArrayList<>();
+        int skipped = 0;
+        for (QueueElement<byte[]> element : elements) {
+            if (!isWanted(element)) {
+                scan.skip(element.sequence());
+                skipped++;
+            } else if (chosen.size() < count) {
+                chosen.add(element.sequence());
+            }
+        }
+        lookahead = Math.min(MAX_PAGE, chosen.size() < count ? 2 * skipped : skipped / 2);
+        return chosen;
+    }
+
+    private boolean isWanted(QueueElement<byte[]> element) {
+        return !exclusions.contains(element.sequence())
+                && (feed.selector().isAll()
+                        || feed.discardsUnmatched()
+                        || feed.selector().matches(Messages.fromElement(feed.name(), feed.codec(), element)));
+    }
+
+    private Batch batch(List<Delivery<byte[]>> deliveries) {
+        List<Batch.Item> items = new ArrayList<>(deliveries.size());
+        for (Delivery<byte[]> delivery : deliveries) {
+            Message message = Messages.fromElement(feed.name(), feed.codec(), delivery);
+            items.add(new Batch.Item(fate(delivery, message), message, delivery));
+        }
+        return new Batch(items, items.isEmpty());
+    }
+
+    private Batch.Fate fate(Delivery<byte[]> delivery, Message message) {
+        if (exclusions.contains(delivery.sequence())) {
+            return Batch.Fate.RELEASE;
+        } else if (!feed.selector().matches(message)) {
+            return feed.discardsUnmatched() ? Batch.Fate.DISCARD : Batch.Fate.RELEASE;
+        }
+        return message.isExpired() ? Batch.Fate.EXPIRE : Batch.Fate.SEND;
+    }
+
+    /** Discards nothing unless the subscription still has this link's selector. */
+    private CompletableFuture<Batch> verified(Batch batch) {
+        if (batch.items().stream().noneMatch(item -> item.fate() == Batch.Fate.DISCARD)) {
+            return CompletableFuture.completedFuture(batch);
+        }
+        return feed.verify().thenApply(ignored -> batch).exceptionallyCompose(failure -> {
+            List<Delivery<byte[]>> all = batch.items().stream()
+                    .map(item -> Objects.requireNonNull(item.delivery()))
+                    .toList();
+            return grid.call(node -> feed.queue(node).releaseAllAsync(all)).handle((stale, ignored) -> {
+                throw new CompletionException(Grid.cause(failure));
+            });
+        });
+    }
+}

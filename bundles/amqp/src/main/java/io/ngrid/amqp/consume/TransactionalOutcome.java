@@ -1,0 +1,57 @@
+package io.ngrid.amqp.consume;
+
+import io.ngrid.amqp.destination.Feed;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.transaction.Work;
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Outcome;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's decision that takes effect when its transaction commits. An acceptance is a part of the atomic step, and any
+ * other outcome follows it.
+ *
+ * @param confirm tells a client that has not settled the delivery what has become of it
+ */
+record TransactionalOutcome(
+        Feed feed, Leases leases, Outcomes outcomes, Lease lease, Outcome outcome, Consumer<Settler.Result> confirm)
+        implements Work {
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+
+    @Override
+    public CompletableFuture<?> prepared() {
+        return lease.stale && outcome instanceof Accepted
+                ? CompletableFuture.failedFuture(new Refusal(
+                        AmqpError.PRECONDITION_FAILED,
+                        "A received message has returned to its queue or was deleted meanwhile."))
+                : DONE;
+    }
+
+    @Override
+    public @Nullable AtomicPart part(NGridNode node) {
+        return outcome instanceof Accepted
+                ? feed.queue(node).resume(lease.delivery).acking()
+                : null;
+    }
+
+    @Override
+    public CompletableFuture<?> committed() {
+        if (!(outcome instanceof Accepted)) {
+            return outcomes.apply(lease, outcome).thenAccept(confirm);
+        }
+        leases.remove(lease);
+        confirm.accept(Settler.Result.APPLIED);
+        return DONE;
+    }
+
+    @Override
+    public CompletableFuture<?> rolledBack() {
+        confirm.accept(Settler.Result.STALE);
+        return outcomes.rollBack(lease);
+    }
+}

@@ -1,0 +1,304 @@
+package io.ngrid.amqp.send;
+
+import io.ngrid.amqp.destination.Destinations;
+import io.ngrid.amqp.destination.Target;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.End;
+import io.ngrid.amqp.link.LinkHandler;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.transaction.Transaction;
+import io.ngrid.amqp.transaction.Transactions;
+import io.ngrid.api.ClientGateway;
+import io.ngrid.api.ClientLink;
+import io.ngrid.api.Printable;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.apache.qpid.protonj2.engine.IncomingDelivery;
+import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Outcome;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.transactions.TransactionalState;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.apache.qpid.protonj2.types.transport.ReceiverSettleMode;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A link on which a client sends, to one destination or to that of each message. */
+final class ProducerLink implements LinkHandler {
+    /** How long the messages of a link that has ended may wait for a full queue or for the cluster. */
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(20);
+
+    /** Transactions free memory only when they end, so those that wait for it could wait for each other. */
+    private static final Duration TRANSACTION_MEMORY_WAIT = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerLink.class);
+
+    private final Client client;
+    private final Destinations destinations;
+    private final Transactions transactions;
+    private final Receiver link;
+    private final Function<String, Lane> lanes;
+    private final Credit credit;
+
+    /** The messages that are not answered yet, except those of transactions. */
+    private final Map<Send, Lane> uncommitted = new LinkedHashMap<>();
+
+    private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
+
+    /** Null for an anonymous link. */
+    private @Nullable Target target;
+
+    private @Nullable Transaction latestTransaction;
+    private @Nullable Future<?> memoryTimeout;
+
+    /** The number of transactional messages whose destination is being looked up. */
+    private int resolving;
+
+    private boolean awaitingRoom;
+    private boolean warned;
+    private boolean closed;
+
+    ProducerLink(
+            Client client,
+            Destinations destinations,
+            Transactions transactions,
+            Receiver link,
+            Function<String, Lane> lanes) {
+        this.client = client;
+        this.destinations = destinations;
+        this.transactions = transactions;
+        this.link = link;
+        this.lanes = lanes;
+        this.credit = new Credit(link);
+    }
+
+    ProducerLink open() {
+        link.setSenderSettleMode(link.getRemoteSenderSettleMode());
+        link.setReceiverSettleMode(ReceiverSettleMode.FIRST);
+        client.onMessage(link, this::onMessage);
+        var unused = destinations
+                .target(link)
+                .whenComplete((found, failure) -> client.loop(link).execute(() -> opened(found, failure)));
+        return this;
+    }
+
+    private void opened(Optional<Target> found, @Nullable Throwable failure) {
+        if (!isUsable()) {
+            return;
+        }
+        if (failure != null) {
+            client.refuse(link, Refusal.of(failure));
+            return;
+        }
+        target = found.orElse(null);
+        link.open();
+        replenish();
+    }
+
+    private void onMessage(IncomingDelivery delivery, byte[] bytes) {
+        credit.use(bytes.length);
+        Transaction transaction = null;
+        try {
+            if (delivery.getRemoteState() instanceof TransactionalState state) {
+                transaction = transactions.get(state.getTxnId());
+            }
+            latestTransaction = transaction;
+            accept(delivery, Message.parse(bytes), transaction);
+        } catch (Refusal refusal) {
+            refuse(delivery, transaction, refusal);
+        }
+        replenish();
+    }
+
+    private void accept(IncomingDelivery delivery, Message message, @Nullable Transaction transaction) {
+        String address = target == null ? message.to() : target.address();
+        if (address == null) {
+            throw new Refusal(AmqpError.INVALID_FIELD, "A message on a link without an address needs the field 'to'.");
+        }
+        CompletableFuture<Target> destination = target == null
+                ? destinations.target(address, message.isToTopic())
+                : CompletableFuture.completedFuture(target);
+        if (transaction == null) {
+            Send send = new Send(this, delivery, message, destination);
+            Lane lane = lanes.apply(address);
+            client.budget().add(message.size());
+            uncommitted.put(send, lane);
+            lane.add(send);
+            return;
+        }
+        transaction.add(new TransactionalSend(client, message, destination), message.size());
+        resolving++;
+        var unused = destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
+            resolving--;
+            if (failure == null) {
+                answer(delivery, Accepted.getInstance());
+            } else {
+                refuse(delivery, transaction, Refusal.of(failure));
+            }
+            replenish();
+        }));
+    }
+
+    /**
+     * Ends a message outside a transaction.
+     *
+     * @param refusal null if it was committed or dropped
+     */
+    void finished(Send send, @Nullable Refusal refusal) {
+        uncommitted.remove(send);
+        client.budget().release(send.message.size());
+        if (refusal != null) {
+            refuse(send.delivery, null, refusal);
+        } else if (!send.dropped) {
+            client.count(ClientGateway.Counter.MESSAGES_IN, 1);
+            answer(send.delivery, Accepted.getInstance());
+        }
+        if (closed && uncommitted.isEmpty()) {
+            drained.complete(null);
+        }
+        replenish();
+    }
+
+    private void refuse(IncomingDelivery delivery, @Nullable Transaction transaction, Refusal refusal) {
+        client.count(ClientGateway.Counter.MESSAGES_REJECTED, 1);
+        if (transaction != null) {
+            // Clients do not wait for the answer to such a message, and would commit the others without it.
+            transaction.fail("One of its messages was refused: " + refusal.getMessage());
+        } else if (delivery.isRemotelySettled() || closed) {
+            warnOnce(refusal);
+        }
+        answer(delivery, new Rejected(refusal.error()));
+    }
+
+    private void warnOnce(Refusal refusal) {
+        if (!warned) {
+            warned = true;
+            LOG.warn(
+                    "connection={} address=\"{}\" reason=\"{}\": a message was refused, and its client cannot be told. Further ones of this link are only counted",
+                    client.id(),
+                    Printable.of(address()),
+                    refusal.getMessage());
+        }
+    }
+
+    private <T extends Outcome & DeliveryState> void answer(IncomingDelivery delivery, T outcome) {
+        if (isUsable()) {
+            delivery.disposition(
+                    delivery.getRemoteState() instanceof TransactionalState state
+                            ? new TransactionalState().setTxnId(state.getTxnId()).setOutcome(outcome)
+                            : outcome,
+                    true);
+        }
+    }
+
+    private void replenish() {
+        int due = isUsable() ? credit.due(uncommitted.size() + resolving) : 0;
+        if (due == 0 || awaitingRoom) {
+            return;
+        }
+        if (client.budget().hasRoom()) {
+            credit.grant(due);
+            return;
+        }
+        awaitingRoom = true;
+        memoryTimeout = client.loop().schedule(TRANSACTION_MEMORY_WAIT, this::starved);
+        client.budget().whenRoom(() -> {
+            awaitingRoom = false;
+            cancelMemoryTimeout();
+            replenish();
+        });
+    }
+
+    private void starved() {
+        if (latestTransaction != null && credit.outstanding() == 0) {
+            latestTransaction.failIfOpen("The server has no memory for it. Commit more often, or raise buffer.max.");
+        }
+        memoryTimeout = client.loop().schedule(TRANSACTION_MEMORY_WAIT, this::starved);
+    }
+
+    private void cancelMemoryTimeout() {
+        if (memoryTimeout != null) {
+            memoryTimeout.cancel(false);
+        }
+    }
+
+    private boolean isUsable() {
+        return !closed && client.isOpen();
+    }
+
+    private String address() {
+        return target == null ? "" : target.address();
+    }
+
+    /**
+     * Commits what the client may regard as sent. That is everything after an orderly end, because JMS does not wait for
+     * the answer to a non-persistent message. A client that has lost its link sends its unsettled messages again.
+     */
+    @Override
+    public CompletionStage<?> close(End end) {
+        closed = true;
+        cancelMemoryTimeout();
+        if (end == End.LOST) {
+            uncommitted.keySet().stream()
+                    .filter(send -> !send.delivery.isRemotelySettled())
+                    .forEach(send -> send.dropped = true);
+        }
+        if (uncommitted.isEmpty()) {
+            drained.complete(null);
+        } else {
+            Future<?> timeout = client.loop().schedule(CLOSE_WAIT, this::giveUp);
+            var unused = drained.whenComplete((ignored, failure) -> timeout.cancel(false));
+        }
+        // The link may own a temporary destination, to which its messages go.
+        return drained.handle((ignored, failure) -> destinations.release(link, end))
+                .thenCompose(released -> CompletableFuture.allOf(drained, released));
+    }
+
+    private void giveUp() {
+        long count = uncommitted.keySet().stream().filter(send -> !send.dropped).count();
+        uncommitted.keySet().forEach(send -> send.dropped = true);
+        if (count == 0) {
+            drained.complete(null);
+            return;
+        }
+        String reason = blocked().isEmpty() ? "the cluster does not answer" : blocked();
+        client.count(ClientGateway.Counter.MESSAGES_REJECTED, count);
+        LOG.warn(
+                "connection={} address=\"{}\" dropped={} reason=\"{}\": the link has ended before its messages could be stored",
+                client.id(),
+                Printable.of(address()),
+                count,
+                Printable.message(reason));
+        drained.completeExceptionally(new Refusal(
+                AmqpError.RESOURCE_LIMIT_EXCEEDED, "The last " + count + " messages were not stored: " + reason));
+    }
+
+    private String blocked() {
+        return uncommitted.values().stream()
+                .map(Lane::blocked)
+                .filter(reason -> !reason.isEmpty())
+                .findFirst()
+                .orElse(awaitingRoom ? "the connection has used its share of buffer.max" : "");
+    }
+
+    @Override
+    public ClientLink describe() {
+        ClientLink described = ClientLink.of(ClientLink.Role.PRODUCER, address())
+                .withFlow(credit.outstanding(), uncommitted.size())
+                .withBlocked(blocked());
+        if (target == null) {
+            return described;
+        }
+        return target.isTopic() ? described.withTopic(target.name()) : described.withQueue(target.name());
+    }
+}

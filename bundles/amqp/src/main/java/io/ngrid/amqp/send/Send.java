@@ -1,0 +1,44 @@
+package io.ngrid.amqp.send;
+
+import io.ngrid.amqp.destination.Target;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.qpid.protonj2.engine.IncomingDelivery;
+import org.jspecify.annotations.Nullable;
+
+/** A message that has arrived and is not committed yet. */
+final class Send {
+    final ProducerLink producer;
+    final IncomingDelivery delivery;
+    final Message message;
+    final CompletableFuture<Target> target;
+
+    /** Whether it was given up. The step that omits it runs on another thread. */
+    volatile boolean dropped;
+
+    /** Why the latest step has omitted it. */
+    volatile @Nullable Refusal refusal;
+
+    Send(ProducerLink producer, IncomingDelivery delivery, Message message, CompletableFuture<Target> target) {
+        this.producer = producer;
+        this.delivery = delivery;
+        this.message = message;
+        this.target = target;
+    }
+
+    /** Returns its part, or null if the step is to omit it. The target must be done. It is not called on the loop. */
+    @Nullable
+    AtomicPart part(NGridNode node) {
+        refusal = null;
+        try {
+            return dropped ? null : target.join().part(node, message);
+        } catch (Refusal | CompletionException e) {
+            refusal = Refusal.of(e);
+            return null;
+        }
+    }
+}

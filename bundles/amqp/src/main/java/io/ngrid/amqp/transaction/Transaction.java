@@ -1,0 +1,200 @@
+package io.ngrid.amqp.transaction;
+
+import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.ClientGateway;
+import io.ngrid.api.NGridNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A local transaction, which collects its work in memory and commits it as one atomic step. Use it only on the
+ * connection's loop.
+ *
+ * <p>The server can roll a transaction back at any time. It then discards further work, and reports the reason when the
+ * client commits.
+ */
+public final class Transaction {
+    /** How long a commit waits for a full queue, unless {@code transaction.timeout} is shorter. */
+    private static final Duration MAX_COMMIT_WAIT = Duration.ofSeconds(30);
+
+    private final Client client;
+    private final Grid grid;
+    private final List<Work> work = new ArrayList<>();
+    private final CompletableFuture<@Nullable Refusal> outcome = new CompletableFuture<>();
+    private CompletableFuture<?> undone = CompletableFuture.completedFuture(null);
+    private long bytes;
+    private @Nullable Future<?> timeout;
+    private boolean committing;
+
+    /** Why it must not commit. A step that has waited for a node reads it on another thread. */
+    private volatile @Nullable Refusal failure;
+
+    Transaction(Client client, Grid grid) {
+        this.client = client;
+        this.grid = grid;
+    }
+
+    /**
+     * Adds work, or rolls it back if the transaction has failed.
+     *
+     * @param size the bytes that the work keeps in memory
+     */
+    public void add(Work next, long size) {
+        if (failure != null) {
+            var unused = next.rolledBack();
+            return;
+        }
+        work.add(next);
+        bytes += size;
+        client.budget().add(size);
+        if (work.size() > NGridNode.MAX_PARTS) {
+            fail("It has more than " + NGridNode.MAX_PARTS + " sent and received messages. Commit more often.");
+        } else if (bytes > Step.MAX_BYTES) {
+            fail("Its messages have more than 8 MiB. Commit more often.");
+        } else if (timeout == null) {
+            Duration limit = client.config().transactionTimeout();
+            timeout = client.loop()
+                    .schedule(limit, () -> fail("It was open for longer than transaction.timeout, which is "
+                            + limit.toMillis() + " ms."));
+        }
+    }
+
+    /**
+     * Rolls the transaction back, unless a commit that is in flight succeeds.
+     *
+     * @param reason a sentence for the client
+     */
+    public void fail(String reason) {
+        if (failure == null) {
+            failure = new Refusal(TransactionErrors.TRANSACTION_ROLLBACK, "The transaction was rolled back. " + reason);
+            if (!committing) {
+                undone = release(Work::rolledBack);
+            }
+        }
+    }
+
+    /** Like {@link #fail}, unless the client has asked for the commit. */
+    public void failIfOpen(String reason) {
+        if (!committing) {
+            fail(reason);
+        }
+    }
+
+    /** Rolls back, and returns a future that completes when the received messages have been dealt with. */
+    CompletableFuture<?> rollBack() {
+        fail("Its client has ended it.");
+        if (!committing && !outcome.isDone()) {
+            finish(ClientGateway.Counter.ROLLBACKS, undone, failure);
+        }
+        return outcome;
+    }
+
+    /** Commits, and returns a future of null, or of the reason for the rollback. It completes on the loop. */
+    CompletableFuture<@Nullable Refusal> commit() {
+        if (failure != null) {
+            finish(ClientGateway.Counter.ROLLBACKS, undone, failure);
+            return outcome;
+        }
+        committing = true;
+        cancelTimeout();
+        Duration wait = Collections.min(List.of(MAX_COMMIT_WAIT, client.config().transactionTimeout()));
+        var unused = all(Work::prepared)
+                .whenCompleteAsync(
+                        (ignored, error) -> {
+                            if (error == null) {
+                                attempt(0, System.nanoTime() + wait.toNanos());
+                            } else {
+                                abort(String.valueOf(Refusal.of(error).getMessage()));
+                            }
+                        },
+                        client.loop());
+        return outcome;
+    }
+
+    /** Returns a future that completes when a commit or rollback has ended. */
+    CompletableFuture<?> ended() {
+        return outcome;
+    }
+
+    private void attempt(int blocked, long deadline) {
+        List<Work> all = List.copyOf(work);
+        var unused = Step.run(grid, node -> parts(node, all))
+                .thenAcceptAsync(result -> attempted(result, blocked, deadline), client.loop());
+    }
+
+    private List<AtomicPart> parts(NGridNode node, List<Work> all) {
+        Refusal failed = failure;
+        if (failed != null) {
+            throw failed;
+        }
+        List<AtomicPart> parts = new ArrayList<>(all.size());
+        for (Work next : all) {
+            AtomicPart part = next.part(node);
+            if (part != null) {
+                parts.add(part);
+            }
+        }
+        return parts;
+    }
+
+    private void attempted(Step.Outcome result, int blocked, long deadline) {
+        if (result instanceof Step.Blocked full) {
+            long left = deadline - System.nanoTime();
+            if (left > 0 && failure == null) {
+                Duration pause = Collections.min(List.of(Step.pause(blocked, bytes), Duration.ofNanos(left)));
+                var unused = client.loop().schedule(pause, () -> attempt(blocked + 1, deadline));
+            } else {
+                abort("Its commit has waited in vain: " + full.reason());
+            }
+        } else if (result instanceof Step.Refused refused) {
+            abort(String.valueOf(refused.reason().getMessage()));
+        } else if (result instanceof Step.Unknown unknown) {
+            client.abort(unknown.reason());
+            // If the step was committed, its deliveries are stale, and returning them has no effect.
+            var unused = release(Work::rolledBack)
+                    .whenCompleteAsync((ignored, error) -> outcome.complete(unknown.reason()), client.loop());
+        } else {
+            finish(ClientGateway.Counter.COMMITS, release(Work::committed), null);
+        }
+    }
+
+    private void abort(String reason) {
+        fail(reason);
+        finish(ClientGateway.Counter.ROLLBACKS, release(Work::rolledBack), failure);
+    }
+
+    private void finish(ClientGateway.Counter counter, CompletableFuture<?> effects, @Nullable Refusal result) {
+        committing = true; // so that it is finished only once
+        client.count(counter, 1);
+        var unused = effects.whenCompleteAsync((ignored, error) -> outcome.complete(result), client.loop());
+    }
+
+    private CompletableFuture<?> release(Function<Work, CompletableFuture<?>> end) {
+        cancelTimeout();
+        CompletableFuture<?> effects = all(end);
+        work.clear();
+        client.budget().release(bytes);
+        bytes = 0;
+        return effects;
+    }
+
+    private CompletableFuture<?> all(Function<Work, CompletableFuture<?>> call) {
+        return CompletableFuture.allOf(work.stream().map(call).distinct().toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void cancelTimeout() {
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+    }
+}

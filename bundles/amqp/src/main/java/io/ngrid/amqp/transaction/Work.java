@@ -1,0 +1,26 @@
+package io.ngrid.amqp.transaction;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A send or a settlement within a transaction. Exactly one of its two last methods is called, on the connection's loop. */
+public interface Work {
+    /** Returns a future that completes when {@link #part} may be called. If it fails, the transaction rolls back. */
+    CompletableFuture<?> prepared();
+
+    /**
+     * Returns what the commit must execute, if anything. It is not called on the loop.
+     *
+     * @throws io.ngrid.amqp.link.Refusal to roll the transaction back
+     */
+    @Nullable
+    AtomicPart part(NGridNode node);
+
+    /** Reports the commit, which is answered when the result completes. */
+    CompletableFuture<?> committed();
+
+    /** Reports a rollback or an unknown outcome. The client is answered when the result completes. */
+    CompletableFuture<?> rolledBack();
+}
