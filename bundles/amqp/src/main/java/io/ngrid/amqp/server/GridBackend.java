@@ -4,7 +4,9 @@ import io.ngrid.amqp.destination.Destinations;
 import io.ngrid.amqp.destination.Directory;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
+import io.ngrid.amqp.links.Links;
 import io.ngrid.api.NGridNode;
 import java.util.concurrent.CompletionStage;
 import org.apache.qpid.protonj2.engine.Receiver;
@@ -28,6 +30,7 @@ final class GridBackend implements Backend {
     @Override
     public Service open(Client client) {
         Destinations destinations = directory.open(client);
+        Links links = new Links(client, grid, destinations);
         return new Service() {
             @Override
             public CompletionStage<?> claim(String containerId) {
@@ -36,12 +39,12 @@ final class GridBackend implements Backend {
 
             @Override
             public LinkHandler attach(Sender link) {
-                throw new UnsupportedOperationException("links");
+                return links.attach(link);
             }
 
             @Override
             public LinkHandler attach(Receiver link) {
-                throw new UnsupportedOperationException("links");
+                return links.attach(link);
             }
         };
     }
