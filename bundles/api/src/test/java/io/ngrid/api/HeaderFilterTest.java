@@ -83,4 +83,24 @@ class HeaderFilterTest {
         HeaderFilter full = filter;
         assertThatThrownBy(() -> full.with("more", "v")).hasMessageContaining("16 named headers");
     }
+
+    @Test
+    void selectorKeepsAnyTextInItsTextForm() {
+        for (String text : new String[] {" a, b='c' | \"d\" \\ ) ", "all", "\n", "x".repeat(HeaderFilter.MAX_SELECTOR)}) {
+            HeaderFilter filter = HeaderFilter.selector(text);
+
+            assertThat(HeaderFilter.parse(" " + filter + " ")).isEqualTo(filter).isNotEqualTo(HeaderFilter.ALL);
+            assertThat(filter.selector()).contains(text);
+        }
+        HeaderFilter lookalike = HeaderFilter.ALL.with("selector(a", "b)");
+        assertThat(HeaderFilter.parse(lookalike.toString())).isEqualTo(lookalike);
+    }
+
+    @Test
+    void selectorIsBoundedAndStandsAlone() {
+        for (String text : new String[] {"", "\uD800", "x".repeat(HeaderFilter.MAX_SELECTOR + 1)}) {
+            assertThatThrownBy(() -> HeaderFilter.selector(text)).isInstanceOf(ConfigurationException.class);
+        }
+        assertThatThrownBy(() -> HeaderFilter.selector("a").with("h", "v")).isInstanceOf(ConfigurationException.class);
+    }
 }

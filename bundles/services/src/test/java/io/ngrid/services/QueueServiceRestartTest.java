@@ -1,18 +1,22 @@
 package io.ngrid.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
+import io.ngrid.api.QueueScan;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +66,38 @@ class QueueServiceRestartTest {
         fixture.replaceNode();
         delivery.ack();
         assertThat(queue.remainingCapacity()).isEqualTo(4);
+    }
+
+    @Test
+    void attachmentsAndDeliveriesWithoutContentSurviveRestarts() throws Exception {
+        byte[] attachment = {1, 2};
+        queue.offer("a", OfferOptions.NONE.withOrderingKey("k").withAttachment(attachment, Map.of("h", "v")));
+        fixture.replaceNode();
+        Delivery<String> delivery = queue.receiveAsync(1, Timeouts.HANG, LEASE, new CompletableFuture<>()).get().get(0);
+        assertThat(delivery.attachment()).contains(attachment);
+        assertThat(delivery.headers()).isEqualTo(Map.of("h", "v"));
+
+        Delivery<String> small = delivery.withoutContent();
+        fixture.replaceNode();
+
+        assertThatThrownBy(small::element).isInstanceOf(IllegalStateException.class);
+        assertThat(small.attachment()).isEmpty();
+        assertThat(small.orderingKey()).contains("k");
+        assertThat(queue.extendAllAsync(List.of(small), LEASE).get()).isEmpty();
+        small.ack();
+        assertThat(queue.remainingCapacity()).isEqualTo(4);
+    }
+
+    @Test
+    void waitingScanFailsWhenItsNodeCloses() throws Exception {
+        QueueScan<String> scan = queue.admin().scan();
+        var waiting = scan.nextAsync(1, Duration.ofHours(1));
+        assertThat(scan.nextAsync(1, Duration.ZERO).get()).isEmpty();
+
+        fixture.replaceNode();
+
+        assertThatThrownBy(waiting::get).hasCauseInstanceOf(NodeClosedException.class);
+        assertThatThrownBy(scan.nextAsync(1, Duration.ZERO)::get).hasCauseInstanceOf(NodeClosedException.class);
     }
 
     @Test

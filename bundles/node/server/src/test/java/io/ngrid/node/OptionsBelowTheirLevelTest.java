@@ -30,6 +30,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class OptionsBelowTheirLevelTest {
             queue.offer("plain", OfferOptions.NONE.withPriority(OfferOptions.DEFAULT_PRIORITY));
             Delivery<String> delivery = queue.receive(Duration.ZERO, hour).orElseThrow();
             for (OfferOptions options :
-                    List.of(OfferOptions.NONE.withPriority(5), OfferOptions.NONE.withTimeToLive(hour))) {
+                    List.of(OfferOptions.NONE.withPriority(5), OfferOptions.NONE.withTimeToLive(hour), OfferOptions.NONE.withAttachment(new byte[0], Map.of()))) {
                 assertLacks("priorities", () -> queue.offer("a", options));
                 assertLacks("priorities", () -> queue.offerAsync("a", options).join());
                 assertLacks("priorities", () -> node.atomically(queue.offering("a", options)));
@@ -64,6 +65,14 @@ class OptionsBelowTheirLevelTest {
                         () -> node.atomically(new OperationId("p", 1), List.of(queue.offering("a", options))));
                 assertLacks("priorities", () -> delivery.ackWith(queue.offering("a", options)));
             }
+            AtomicPart omitted = queue.offering("a", OfferOptions.NONE.withDeduplicationKey("k").withDuplicateOmitted());
+            assertLacks("priorities", () -> node.atomically(omitted));
+            assertThatThrownBy(node.atomicallyAsync(List.of(omitted))::join)
+                    .hasCauseInstanceOf(NotExecutedException.class)
+                    .hasMessageContaining("omitted duplicates");
+            assertThatThrownBy(queue.admin().scan().nextAsync(1, hour)::join)
+                    .hasCauseInstanceOf(NotExecutedException.class)
+                    .hasMessageContaining("lacks scans");
             assertLacks("offers with options that wait", () -> queue.offer("a", OfferOptions.NONE, hour));
             assertLacks("batches with options", () -> queue.offerAll(List.of("a"), element -> OfferOptions.NONE));
             assertLacks(

@@ -183,8 +183,8 @@ public sealed interface QueueAction extends Action {
      * @param element the payload, in an {@link Envelope} if it has options that are stored with it
      * @param dedupKey the digest of its deduplication key, if any [Q26]
      * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
-     * @param duplicateOmitted whether an atomic step continues without this offer if it is a duplicate [Q19]
-     * @param unmatched the {@linkplain Digests digests} of the selectors whose subscriptions a publication skips [Q36]
+     * @param duplicateOmitted whether an atomic step continues without this offer if it is a duplicate [Q43]
+     * @param unmatched the {@linkplain Digests digests} of the selectors whose subscriptions a publication skips [Q43]
      */
     record OfferWith(
             String queue,

@@ -10,6 +10,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -119,7 +120,7 @@ public final class Samples {
     }
 
     private Action offerWith() {
-        return new QueueAction.OfferWith(text(), bytes(), random.nextBoolean() ? uuid() : null, number());
+        return new QueueAction.OfferWith(text(), Slice.of(bytes()), random.nextBoolean() ? uuid() : null, number(), random.nextBoolean(), new LinkedHashSet<>(list(this::uuid)));
     }
 
     private Action putWithExpiry() {
@@ -199,7 +200,8 @@ public final class Samples {
     }
 
     public Query query() {
-        return switch (random.nextInt(13)) {
+        return switch (random.nextInt(14)) {
+            case 13 -> new Query.Chosen(text(), number(), list(this::number));
             case 12 -> new Query.BrowseAfter(text(), random.nextInt(10), number(), random.nextInt());
             case 9 -> new Query.Paused(text());
             case 11 -> new Query.Drainable(text());

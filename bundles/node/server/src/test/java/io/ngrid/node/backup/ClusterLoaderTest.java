@@ -188,6 +188,20 @@ class ClusterLoaderTest {
     }
 
     @Test
+    void attachmentsAndSelectorsSurviveImportBackupAndExport() throws IOException {
+        String filter = "'filter':'selector( a IN (1, 2) AND b = \\'\\\\\\n )'";
+        String element = "{'queue':'t.s','element':'a','headers':{'h':'" + "x".repeat(5_000) + "'},'attachment':'AQID'}";
+        String lines = TOPIC + "{'queue':'t.s','codec':'string','topic':'t'," + filter + "}\n" + element + "\n";
+
+        Path backup = backupOf(lines);
+        restore(backup, "topic:t", null);
+
+        assertThat(exported()).contains(filter, element);
+        assertThatThrownBy(() -> dryRun(FeatureLevel.PRIORITIES - 1, QUEUE + ELEMENT.replace("}", ",'attachment':''}")))
+                .hasMessageContaining("attachments of elements need feature level 10");
+    }
+
+    @Test
     void topicIsSelectedAndRenamedWithItsSubscriptions() throws IOException {
         Path backup = backupOf(TOPIC + SUBSCRIPTION + QUEUE + ELEMENT);
 
