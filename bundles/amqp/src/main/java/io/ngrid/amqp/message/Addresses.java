@@ -26,20 +26,14 @@ public final class Addresses {
      * @throws Refusal if the address is empty
      */
     public static String toName(String address) {
-        return isName(address) ? address : toName(address, MAX_ESCAPED);
-    }
-
-    /**
-     * Like {@link #toName(String)}, for a part of a name: the result neither starts nor ends with a dot.
-     *
-     * @param max the maximum length, at least 33
-     */
-    public static String toName(String address, int max) {
         if (address.isEmpty()) {
             throw new Refusal(AmqpError.INVALID_FIELD, "The address is empty. Name a queue or a topic.");
         }
-        String name = isName(address) && !address.startsWith(".") && !address.endsWith(".") ? address : escape(address, max);
-        return name.length() <= max ? name : Digests.shorten(name, max, address);
+        if (isName(address)) {
+            return address;
+        }
+        String name = escape(address);
+        return name.length() <= MAX_ESCAPED ? name : Digests.shorten(name, MAX_ESCAPED, address);
     }
 
     /** Returns an address of a name: the original one, unless the name was shortened. */
@@ -49,10 +43,10 @@ public final class Addresses {
         return address.equals(name) || toName(address).equals(name) ? address : name;
     }
 
-    /** Stops once the result is longer than {@code max}. */
-    private static String escape(String address, int max) {
+    /** Stops once the result is too long. */
+    private static String escape(String address) {
         StringBuilder name = new StringBuilder();
-        for (int i = 0; i < address.length() && name.length() <= max; i++) {
+        for (int i = 0; i < address.length() && name.length() <= MAX_ESCAPED; i++) {
             char next = address.charAt(i);
             boolean plain =
                     switch (next) {

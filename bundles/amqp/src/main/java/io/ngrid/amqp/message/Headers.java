@@ -5,6 +5,8 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the properties of a message and the text headers of an element. */
@@ -13,6 +15,9 @@ final class Headers {
     private static final String CORRELATION_ID = "JMSCorrelationID";
     private static final String TYPE = "JMSType";
     private static final String REPLY_TO = "JMSReplyTo";
+
+    /** How clients without JMS state the kind of a destination. */
+    private static final Pattern PREFIXED = Pattern.compile("(?s)(queue|topic):(?://)?+(.+)");
 
     private Headers() {}
 
@@ -50,9 +55,15 @@ final class Headers {
         if (Names.isTemporary(address)) {
             return address;
         }
+        if (message.annotation(Message.REPLY_TO_TYPE) instanceof Number type) {
+            return name(address, type.intValue() == Message.TOPIC);
+        }
+        Matcher prefixed = PREFIXED.matcher(address);
+        return prefixed.matches() ? name(prefixed.group(2), prefixed.group(1).equals("topic")) : name(address, false);
+    }
+
+    private static String name(String address, boolean topic) {
         String name = Addresses.toName(address);
-        boolean topic = message.annotation(Message.REPLY_TO_TYPE) instanceof Number type
-                && (type.intValue() == Message.TOPIC || type.intValue() == Message.TEMPORARY_TOPIC);
         return topic ? Names.ofTopic(name) : name;
     }
 

@@ -3,12 +3,16 @@ package io.ngrid.management.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.MapSettings;
 import io.ngrid.spi.admin.Content;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ContentsTest {
     @Test
@@ -32,6 +36,35 @@ class ContentsTest {
                 .isEqualTo(Content.Format.JSON);
         assertThat(Contents.show("kryo", new byte[] {65}, Optional::empty, 10).text())
                 .isEqualTo("0x41");
+    }
+
+    @Test
+    void writesAndShowsTheTextOfAnAmqpMessage() {
+        byte[] body = Contents.encode("queue q", "amqp", "green tea");
+        assertThat(AmqpMessage.codec().decode(body).body()).isEqualTo("green tea");
+        assertThat(Contents.text("amqp", body)).isEqualTo("green tea");
+        assertThat(Contents.show("amqp", body, Optional::empty, 5))
+                .isEqualTo(new Content(Content.Format.TEXT, "green", body.length, true, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "005377c10d04a1016154fda10162a00200ff | JSON | {\"a\":-3,\"b\":\"0x00ff\"} | ''",
+                "005376c0060341a1017840 | JSON | [true,\"x\",null] | ''",
+                "005375a0026869 | TEXT | hi | ''",
+                "005375a001ff | HEX | 0xff | The body is not text.",
+                "0053775407 | TEXT | 7 | ''",
+                "00537045 | TEXT | '' | The message has no body.",
+                "005377a109 | HEX | 0x005377a109 | The bytes are not an AMQP message.",
+                "005373c02d07404040404040a3246170706c69636174696f6e2f782d6a6176612d73657269616c697a65642d6f626a656374005375a002aced"
+                        + " | HEX | 0xaced | The body is a Java object, which is never deserialized."
+            })
+    void showsEveryKindOfAmqpBody(String hex, Content.Format format, String text, String note) {
+        byte[] body = HexFormat.of().parseHex(hex);
+        assertThat(Contents.show("amqp", body, Optional::empty, 100))
+                .isEqualTo(new Content(format, text, body.length, false, note));
     }
 
     @Test

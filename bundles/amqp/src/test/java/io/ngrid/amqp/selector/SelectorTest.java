@@ -1,0 +1,163 @@
+package io.ngrid.amqp.selector;
+
+import static io.ngrid.amqp.message.Samples.fields;
+import static io.ngrid.amqp.message.Samples.message;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.message.Samples;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.OfferOptions;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.qpid.proton.amqp.UnsignedInteger;
+import org.apache.qpid.proton.amqp.UnsignedLong;
+import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SelectorTest {
+    private static final Message MESSAGE = message(
+            fields(fields -> {
+                fields.setMessageId(new UUID(0, 1));
+                fields.setCorrelationId("c-1");
+                fields.setSubject("order");
+                fields.setCreationTime(Date.from(Instant.ofEpochMilli(1_800_000_000_000L)));
+                fields.setGroupId("g");
+                fields.setGroupSequence(UnsignedInteger.valueOf(2));
+            }),
+            new ApplicationProperties(Map.of(
+                    "color", "red", "n", 5, "b", (byte) 5, "s", (short) 5, "u", UnsignedLong.valueOf(5), "f", 1.5f, "yes", true,
+                    "digits", "5", "a-b", "it's 5%_€😀", "min", Long.MIN_VALUE)));
+
+    private static boolean matches(String selector) {
+        return Selector.parse(selector).matches(MESSAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "color = 'red' and n > 4 AND yes",
+                "s = b AND b = u AND u = 5.0 AND -b = -5 AND f < s AND 0x5 = 05",
+                "n * 2 - 1 = 9 AND n / 2 = 2.5 AND n % 2 = 1 AND n * 1000000000 > 0",
+                "min = -9223372036854775808",
+                "NOT color = 'blue'",
+                "NOT n BETWEEN 6 AND 7 AND NOT NOT yes",
+                "NOT (n = 5 AND NOT color IN ('red')) OR missing = 1",
+                "n NOT BETWEEN 1 AND 2 AND color NOT IN ('a', 'b') AND color NOT LIKE 'b%'",
+                "missing IS NULL AND color IS NOT NULL AND NOT color IS NULL",
+                "missing = 1 OR yes",
+                "NOT (missing = 1 AND n = 6)",
+                "color LIKE 'r_d' AND color LIKE '%' AND color LIKE '%e%d' AND color LIKE 'red%%'",
+                "\"a-b\" LIKE 'it''s _!%!_!€_' ESCAPE '!'",
+                "n = 5 /* five */ -- comment",
+                "JMSMessageID = 'ID:AMQP_UUID:00000000-0000-0000-0000-000000000001' AND JMSCorrelationID = 'c-1'",
+                "JMSType = 'order' AND JMSPriority = 4 AND JMSDeliveryMode = 'NON_PERSISTENT' AND JMSTimestamp = 1800000000000",
+                "JMSXGroupID = 'g' AND JMSXGroupSeq = 2 AND JMSXDeliveryCount = 1 AND NOT JMSRedelivered AND JMSExpiration = 0"
+            })
+    void isTrue(String selector) {
+        assertThat(matches(selector)).isTrue();
+        assertThat(matches("NOT (" + selector + "\n)")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"color = 'RED'", "digits = 5", "digits > 4", "yes = 'true'", "color LIKE 'r.d'", "color LIKE '%e'", "color LIKE 'red_'", "missing = 1 AND FALSE"})
+    void isFalse(String selector) {
+        assertThat(matches(selector)).isFalse();
+        assertThat(matches("NOT (" + selector + ")")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "missing", "missing <> 'a'", "missing = other", "missing NOT LIKE 'a'", "missing NOT IN ('a')", "missing = 1 OR FALSE", "n / 0 > 1",
+                "n % 0 = 0", "color + 1 = 2", "color + color = 'redred'"
+            })
+    void isUnknown(String selector) {
+        assertThat(matches(selector)).isFalse();
+        assertThat(matches("NOT (" + selector + ")")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "n =", "n == 5", "'open", "n # 1", "5", "(yes", "yes)", "NOT", "n > 'a'", "color LIKE color", "color LIKE 'a' ESCAPE 'ab'",
+                "color LIKE 'a!' ESCAPE '!'", "n = NULL", "n = 0xFFFFFFFFFFFFFFFFF", "XPATH '/a'", "((n BETWEEN 1 AND 2) + 1) BETWEEN 1 AND 2"
+            })
+    void isRefused(String selector) {
+        assertThatThrownBy(() -> Selector.parse(selector))
+                .isInstanceOfSatisfying(Refusal.class, refusal -> assertThat(refusal.condition()).hasToString("amqp:invalid-field"));
+    }
+
+    @Test
+    void theHeadersOfAnElementAlsoCompareAsNumbersAndBooleans() {
+        Message element = Samples.offered(OfferOptions.NONE.withHeader("amount", "150").withHeader("rush", "true").withHeader("rate", "0.5"));
+        assertThat(Selector.parse("amount > 100 AND amount = '150' AND amount * rate = 75 AND rush AND rush = TRUE").matches(element)).isTrue();
+        assertThat(Selector.parse("amount > 200 OR rush > 0 OR amount = '150.0'").matches(element)).isFalse();
+    }
+
+    @Test
+    void excludesAnOriginAlsoAfterBeingStored() {
+        assertThat(Selector.parse(" ").isAll()).isTrue();
+        String longest = "color = 'red'" + " ".repeat(Selector.MAX_LENGTH - 13);
+        for (String text : List.of("", longest)) {
+            Selector original = Selector.parse(text).excluding("it's me");
+            Selector selector = Selector.parse(HeaderFilter.selector(original.text()).selector().orElseThrow());
+            assertThat(selector).isEqualTo(original);
+            assertThat(selector.isAll()).isFalse();
+            assertThat(selector.matches(Samples.sentBy("it's me", MESSAGE))).isFalse();
+            assertThat(selector.matches(Samples.sentBy("other", MESSAGE))).isTrue();
+            assertThat(selector.matches(Samples.sentBy("other", message()))).isEqualTo(text.isEmpty());
+        }
+    }
+
+    @Test
+    void limitsLengthNestingAndOperators() {
+        assertThat(matches("(".repeat(32) + "yes" + ")".repeat(32))).isTrue();
+        assertThat(matches("1+(".repeat(32) + "n" + ")".repeat(32) + " = 37")).isTrue();
+        assertThat(matches("1+".repeat(399) + "n = 404")).isTrue();
+        assertThat(matches("+ ".repeat(399) + "n = 5")).isTrue();
+        Map.of(
+                        "(".repeat(33) + "yes" + ")".repeat(33), "32 levels",
+                        "NOT ".repeat(33) + "yes", "32 levels",
+                        "- ".repeat(400) + "n = 5", "400 operators",
+                        "yes" + " ".repeat(3_998), "4000 characters")
+                .forEach((text, limit) -> assertThatThrownBy(() -> Selector.parse(text)).isInstanceOf(Refusal.class).hasMessageContaining(limit));
+    }
+
+    @Test
+    void boundsTheWorkOfLike() {
+        Message large = message(new ApplicationProperties(Map.of("text", "a".repeat(100_000))));
+        assertThat(Selector.parse("text NOT LIKE '" + "%a".repeat(1_000) + "b'").matches(large)).isTrue();
+        Selector beyondTheLimit = Selector.parse("text NOT LIKE '%" + "a".repeat(1_000) + "b'");
+        assertThat(beyondTheLimit.isCostly()).isTrue();
+        assertThat(beyondTheLimit.matches(large)).isFalse();
+    }
+
+    @Test
+    void anyTextIsRefusedOrEvaluated() {
+        List<String> words = List.of(
+                "n", "color", "yes", "missing", "1", "0", "'r%'", "NULL", "TRUE", "99999999999999999999", "(", ")", "NOT", "AND", "OR", "=", "<>", ">",
+                "+", "-", "/", "%", "LIKE", "IS", "BETWEEN", "IN ('a')", "ESCAPE", "\\u", "'");
+        Random random = new Random(1);
+        int evaluated = 0;
+        for (int i = 0; i < 5_000; i++) {
+            String text = random.ints(1 + random.nextInt(6), 0, words.size()).mapToObj(words::get).collect(Collectors.joining(" "));
+            try {
+                matches(text);
+                evaluated++;
+            } catch (Refusal e) {
+                assertThat(e).hasMessageContaining("is not allowed");
+            }
+        }
+        assertThat(evaluated).isGreaterThan(100);
+    }
+}
