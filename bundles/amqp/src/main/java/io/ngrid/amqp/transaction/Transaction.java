@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,11 +79,22 @@ public final class Transaction {
      */
     public void fail(String reason) {
         if (failure == null) {
-            failure = new Refusal(TransactionErrors.TRANSACTION_ROLLBACK, "The transaction was rolled back. " + reason);
+            failure = new Refusal(rollbackCondition(), "The transaction was rolled back. " + reason);
             if (!committing) {
                 undone = release(Work::rolledBack);
             }
         }
+    }
+
+    /**
+     * Qpid JMS tells its application that a commit is in doubt if it fails with the standard condition, and that it was
+     * rolled back if it fails with any other.
+     */
+    private Symbol rollbackCondition() {
+        Map<Symbol, Object> properties = client.connection().getRemoteProperties();
+        return properties != null && "QpidJMS".equals(properties.get(Symbol.valueOf("product")))
+                ? AmqpError.PRECONDITION_FAILED
+                : TransactionErrors.TRANSACTION_ROLLBACK;
     }
 
     /** Like {@link #fail}, unless the client has asked for the commit. */
