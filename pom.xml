@@ -46,6 +46,10 @@
     <protonj2.version>1.5.0</protonj2.version>
     <qpid-jms.jakarta.version>2.10.0</qpid-jms.jakarta.version>
     <qpid-jms.javax.version>1.16.0</qpid-jms.javax.version>
+    <pooled-jms.jakarta.version>3.2.6</pooled-jms.jakarta.version>
+    <pooled-jms.javax.version>2.0.8</pooled-jms.javax.version>
+    <jms-api.jakarta.version>3.1.0</jms-api.jakarta.version>
+    <jms-api.javax.version>1.0-alpha-2</jms-api.javax.version>
     <kryo.version>5.6.2</kryo.version>
     <vavr.version>0.10.7</vavr.version>
     <jackson.version>2.22.4</jackson.version>
@@ -191,6 +195,16 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-amqp</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-jms</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-jakarta-jms</artifactId>
         <version>${project.parent.version}</version>
       </dependency>
       <dependency>

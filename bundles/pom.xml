@@ -32,6 +32,8 @@
     <module>metrics</module>
     <module>console</module>
     <module>amqp</module>
+    <module>jakarta-jms</module>
+    <module>jms</module>
     <module>examples/producer</module>
     <module>examples/consumer</module>
     <module>examples/shop</module>

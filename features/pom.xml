@@ -75,6 +75,18 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-amqp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jms</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-example-producer</artifactId>
     </dependency>
     <dependency>
@@ -128,6 +140,16 @@
                   <file>src/main/etc/io.ngrid.map-default.cfg</file>
                   <type>cfg</type>
                   <classifier>map-default</classifier>
+                </artifact>
+                <artifact>
+                  <file>src/main/etc/io.ngrid.amqp.cfg</file>
+                  <type>cfg</type>
+                  <classifier>amqp</classifier>
+                </artifact>
+                <artifact>
+                  <file>src/main/etc/io.ngrid.jms.cfg</file>
+                  <type>cfg</type>
+                  <classifier>jms</classifier>
                 </artifact>
                 <artifact>
                   <file>src/main/etc/jmx.acl.io.ngrid.cfg</file>

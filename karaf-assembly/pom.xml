@@ -144,6 +144,9 @@
           <!-- In the system repository, not installed. -->
           <installedFeatures>
             <feature>ngrid-examples</feature>
+            <feature>ngrid-amqp</feature>
+            <feature>ngrid-jms</feature>
+            <feature>ngrid-jakarta-jms</feature>
           </installedFeatures>
           <!-- By default Karaf lets every user run a command that no access list names. -->
           <system>

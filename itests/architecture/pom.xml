@@ -82,6 +82,16 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-amqp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-example-producer</artifactId>
       <scope>test</scope>
     </dependency>

@@ -36,6 +36,9 @@
     <publish module="metrics"/>
     <publish module="json"/>
     <publish module="console"/>
+    <publish module="amqp"/>
+    <publish module="jms"/>
+    <publish module="jakarta-jms"/>
     <publish module="ngrid" artifact="ngrid"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>
     <publish module="examples/consumer" artifact="ngrid-example-consumer"/>

@@ -43,6 +43,18 @@
       <!-- Below the default level, so that the codec starts before the applications and stops after them. -->
       <bundle start-level="79">mvn:io.ngrid/ngrid-json/${project.version}</bundle>
     </conditional>
+    <conditional>
+      <condition>ngrid-amqp</condition>
+      <bundle>mvn:io.ngrid/ngrid-amqp/${project.version}</bundle>
+    </conditional>
+    <conditional>
+      <condition>ngrid-jms</condition>
+      <bundle>mvn:io.ngrid/ngrid-jms/${project.version}</bundle>
+    </conditional>
+    <conditional>
+      <condition>ngrid-jakarta-jms</condition>
+      <bundle>mvn:io.ngrid/ngrid-jakarta-jms/${project.version}</bundle>
+    </conditional>
   </feature>
 
   <!-- These two do not install an HTTP server, because Karaf's servers listen on all addresses by default. -->
@@ -58,6 +70,24 @@
 
   <feature name="ngrid-json" version="${project.version}" description="The codec json">
     <feature>ngrid</feature>
+  </feature>
+
+  <feature name="ngrid-amqp" version="${project.version}" description="AMQP 1.0 server; listens on 127.0.0.1:5672">
+    <feature>ngrid</feature>
+    <configfile finalname="${karaf.etc}/io.ngrid.amqp.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/amqp</configfile>
+  </feature>
+
+  <feature name="ngrid-jms" version="${project.version}" description="A javax.jms.ConnectionFactory for this node">
+    <feature>ngrid-amqp</feature>
+    <configfile finalname="${karaf.etc}/io.ngrid.jms.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jms</configfile>
+    <!-- Karaf prefers the highest version of a package. This is the lowest of JMS 2.0, so the container keeps its own. -->
+    <bundle dependency="true">mvn:org.apache.geronimo.specs/geronimo-jms_2.0_spec/${jms-api.javax.version}</bundle>
+  </feature>
+
+  <feature name="ngrid-jakarta-jms" version="${project.version}" description="A jakarta.jms.ConnectionFactory for this node">
+    <feature>ngrid-amqp</feature>
+    <configfile finalname="${karaf.etc}/io.ngrid.jms.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jms</configfile>
+    <bundle dependency="true">mvn:jakarta.jms/jakarta.jms-api/${jms-api.jakarta.version}</bundle>
   </feature>
 
   <feature name="ngrid-core" version="${project.version}" description="NGrid without configuration and shell commands">

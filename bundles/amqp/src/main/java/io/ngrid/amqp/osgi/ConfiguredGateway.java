@@ -1,0 +1,49 @@
+package io.ngrid.amqp.osgi;
+
+import io.ngrid.amqp.AmqpServer;
+import io.ngrid.api.ClientConnection;
+import io.ngrid.api.ClientGateway;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What operators see: the running server, if there is one, and why the configuration file is not in effect. */
+final class ConfiguredGateway implements ClientGateway {
+    private volatile Optional<AmqpServer> server = Optional.empty();
+    private volatile Optional<String> refusal = Optional.empty();
+
+    void show(@Nullable AmqpServer running, @Nullable String problem) {
+        server = Optional.ofNullable(running);
+        refusal = Optional.ofNullable(problem);
+    }
+
+    @Override
+    public String protocol() {
+        return "amqp";
+    }
+
+    @Override
+    public String endpoint() {
+        return server.map(AmqpServer::endpoint).orElse("");
+    }
+
+    @Override
+    public boolean isTls() {
+        return server.map(AmqpServer::isTls).orElse(false);
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return refusal.or(() -> server.flatMap(AmqpServer::problem));
+    }
+
+    @Override
+    public long count(Counter counter) {
+        return server.map(running -> running.count(counter)).orElse(0L);
+    }
+
+    @Override
+    public List<ClientConnection> connections() {
+        return server.map(AmqpServer::connections).orElse(List.of());
+    }
+}

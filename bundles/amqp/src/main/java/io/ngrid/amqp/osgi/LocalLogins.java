@@ -1,0 +1,38 @@
+package io.ngrid.amqp.osgi;
+
+import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.LocalLogin;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * The service that gives the JMS bundles a login for a set of roles, as {@code amqp://USER:PASSWORD@HOST:PORT}. It is valid
+ * while the service is registered. Any bundle could use the node directly, so this grants nothing new.
+ */
+final class LocalLogins implements Function<Set<String>, URI> {
+    static final Map<String, String> PROPERTIES = Map.of("ngrid.local.login", "amqp");
+
+    private final Map<Set<String>, LocalLogin> issued = new ConcurrentHashMap<>();
+    private final AmqpServer server;
+
+    LocalLogins(AmqpServer server) {
+        this.server = server;
+    }
+
+    @Override
+    public URI apply(Set<String> roles) {
+        LocalLogin login = issued.computeIfAbsent(Set.copyOf(roles), key -> server.issueLogin("ngrid-jms", key));
+        URI address = URI.create(login.uri());
+        try {
+            String credential = login.user() + ":" + login.password();
+            return new URI(address.getScheme(), credential, address.getHost(), address.getPort(), null, null, null);
+        } catch (URISyntaxException e) {
+            // Without the cause, which contains the password.
+            throw new IllegalStateException("The local login for " + address + " is malformed: " + e.getReason());
+        }
+    }
+}
