@@ -172,6 +172,11 @@
                   <classifier>jmx-acl-topic</classifier>
                 </artifact>
                 <artifact>
+                  <file>src/main/etc/jmx.acl.io.ngrid.Gateway.cfg</file>
+                  <type>cfg</type>
+                  <classifier>jmx-acl-gateway</classifier>
+                </artifact>
+                <artifact>
                   <file>src/main/etc/jmx.acl.io.ngrid.Map.cfg</file>
                   <type>cfg</type>
                   <classifier>jmx-acl-map</classifier>

@@ -115,7 +115,19 @@
       <version>2.17.1</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>qpid-jms-client</artifactId>
+      <version>${qpid-jms.jakarta.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For the bundles that the tests build. -->
+    <dependency>
+      <groupId>org.apache.geronimo.specs</groupId>
+      <artifactId>geronimo-jms_2.0_spec</artifactId>
+      <version>${jms-api.javax.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>biz.aQute.bnd</groupId>
       <artifactId>biz.aQute.bndlib</artifactId>

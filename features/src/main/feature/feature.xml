@@ -16,6 +16,7 @@
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Node.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-node</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Queue.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-queue</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Topic.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-topic</configfile>
+    <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Gateway.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-gateway</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Map.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-map</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Cluster.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-cluster</configfile>
     <configfile finalname="${karaf.etc}/org.apache.karaf.command.acl.ngrid.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/command-acl</configfile>

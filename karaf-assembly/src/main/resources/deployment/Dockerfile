@@ -23,5 +23,5 @@ ENV PATH=/opt/ngrid/bin:$PATH
 USER 10001
 WORKDIR /var/lib/ngrid
 VOLUME /var/lib/ngrid
-EXPOSE 7400 8181
+EXPOSE 5671 7400 8181
 ENTRYPOINT ["/opt/ngrid/bin/ngrid-run"]

@@ -9,6 +9,9 @@ x-environment: &environment
   NGRID_PEERS: node-1:7400, node-2:7400, node-3:7400
   # For a Prometheus on this network. The console still accepts only loopback connections; see docs/deployment.md.
   NGRID_HTTP_HOST: 0.0.0.0
+  # AMQP with TLS, for clients on this network. They need a user; see docs/deployment.md.
+  NGRID_AMQP_HOST: 0.0.0.0
+  NGRID_AMQP_PORT: 5671
   NGRID_QUEUE_ORDERS_NAME: orders
   NGRID_JAVA_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
 
@@ -53,6 +56,8 @@ services:
       NGRID_TLS_CERTIFICATE: /etc/ngrid/tls/node-1/certificate.pem
       NGRID_TLS_KEY: /etc/ngrid/tls/node-1/key.pem
       NGRID_TLS_TRUSTED: /etc/ngrid/tls/node-1/trusted.pem
+      NGRID_AMQP_TLS_CERTIFICATE: /etc/ngrid/tls/node-1/certificate.pem
+      NGRID_AMQP_TLS_KEY: /etc/ngrid/tls/node-1/key.pem
     volumes: ["node-1:/var/lib/ngrid", "certificates:/etc/ngrid:ro"]
 
   node-2:
@@ -65,6 +70,8 @@ services:
       NGRID_TLS_CERTIFICATE: /etc/ngrid/tls/node-2/certificate.pem
       NGRID_TLS_KEY: /etc/ngrid/tls/node-2/key.pem
       NGRID_TLS_TRUSTED: /etc/ngrid/tls/node-2/trusted.pem
+      NGRID_AMQP_TLS_CERTIFICATE: /etc/ngrid/tls/node-2/certificate.pem
+      NGRID_AMQP_TLS_KEY: /etc/ngrid/tls/node-2/key.pem
     volumes: ["node-2:/var/lib/ngrid", "certificates:/etc/ngrid:ro"]
 
   node-3:
@@ -77,6 +84,8 @@ services:
       NGRID_TLS_CERTIFICATE: /etc/ngrid/tls/node-3/certificate.pem
       NGRID_TLS_KEY: /etc/ngrid/tls/node-3/key.pem
       NGRID_TLS_TRUSTED: /etc/ngrid/tls/node-3/trusted.pem
+      NGRID_AMQP_TLS_CERTIFICATE: /etc/ngrid/tls/node-3/certificate.pem
+      NGRID_AMQP_TLS_KEY: /etc/ngrid/tls/node-3/key.pem
     volumes: ["node-3:/var/lib/ngrid", "certificates:/etc/ngrid:ro"]
 
 volumes:

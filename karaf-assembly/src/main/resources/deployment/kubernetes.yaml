@@ -14,6 +14,8 @@ spec:
       port: 7400
     - name: http
       port: 8181
+    - name: amqps
+      port: 5671
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -98,6 +100,15 @@ spec:
             # For the probes and Prometheus. The console still accepts only loopback connections, as from kubectl port-forward.
             - name: NGRID_HTTP_HOST
               value: 0.0.0.0
+            # AMQP with TLS. Clients need a user; see docs/deployment.md.
+            - name: NGRID_AMQP_HOST
+              value: 0.0.0.0
+            - name: NGRID_AMQP_PORT
+              value: "5671"
+            - name: NGRID_AMQP_TLS_CERTIFICATE
+              value: /etc/ngrid/tls/tls.crt
+            - name: NGRID_AMQP_TLS_KEY
+              value: /etc/ngrid/tls/tls.key
             - name: NGRID_QUEUE_ORDERS_NAME
               value: orders
             - name: NGRID_JAVA_OPTS
@@ -107,6 +118,8 @@ spec:
               containerPort: 7400
             - name: http
               containerPort: 8181
+            - name: amqps
+              containerPort: 5671
           # Allows five minutes for Karaf to start. Replaying the log and waiting for a quorum do not count.
           startupProbe:
             httpGet:

@@ -41,6 +41,8 @@ record ArchitectureRules(String base) {
             Map.entry("node", List.of("api", "spi")),
             Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it embeds copies of both
             Map.entry("json", List.of("api")),
+            Map.entry("amqp", List.of("api")),
+            Map.entry("jms", List.of("api")),
             Map.entry("management", List.of("api", "spi")),
             Map.entry("shell", List.of("api", "spi")),
             Map.entry("metrics", List.of("api", "spi")),

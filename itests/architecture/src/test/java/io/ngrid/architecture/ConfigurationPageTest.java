@@ -1,5 +1,10 @@
 package io.ngrid.architecture;
 
+import org.osgi.framework.FrameworkUtil;
+import java.lang.reflect.Modifier;
+import java.util.Dictionary;
+import io.ngrid.amqp.Authenticator;
+import io.ngrid.amqp.AmqpConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -41,7 +46,7 @@ class ConfigurationPageTest {
     /** Has no default in the annotation, because the container's directory is known only at run time. */
     private static final String DIRECTORY = "data.directory";
 
-    private static final Pattern ROW = Pattern.compile("^\\| `([a-z.]+)` \\| (?:`([^`]*)` )?\\|");
+    private static final Pattern ROW = Pattern.compile("^\\| `([a-zA-Z.]+)` \\| (?:`([^`]*)` )?\\|");
     private static final Pattern SET = Pattern.compile("^([a-z][a-z.]*) *=(.*)$");
     private static final Pattern SET_OR_COMMENTED = Pattern.compile("^(?:# )?([a-z][a-z.]*) *=(.*)$");
 
@@ -144,12 +149,36 @@ class ConfigurationPageTest {
         return defaults;
     }
 
+    @Test
+    void amqpAndJmsKeysAndDefaultsAgree() throws Exception {
+        Map<String, String> amqp = file("io.ngrid.amqp.cfg", SET);
+        assertThat(page("The AMQP server")).isEqualTo(amqp);
+        assertThat(amqp.remove("realm")).isEqualTo("karaf");
+        Authenticator nobody = (user, password) -> Set.of();
+        assertThat(AmqpConfig.builder().authenticator(nobody).settings(amqp).build())
+                .usingRecursiveComparison()
+                .isEqualTo(AmqpConfig.builder().authenticator(nobody).build());
+        long settings = Arrays.stream(AmqpConfig.class.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .count();
+        assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
+                .as("one key for each field but the authenticator and the roles")
+                .hasSize((int) settings - 2);
+
+        Map<String, String> jms = file("io.ngrid.jms.cfg", Pattern.compile("^([a-zA-Z.]+) *=(.*)$"));
+        assertThat(page("JMS")).isEqualTo(jms);
+        Method parse = Class.forName("io.ngrid.jms.JmsSettings").getDeclaredMethod("parse", Dictionary.class);
+        parse.setAccessible(true);
+        assertThat(parse.invoke(null, FrameworkUtil.asDictionary(jms)))
+                .isEqualTo(parse.invoke(null, FrameworkUtil.asDictionary(Map.of())));
+    }
+
     /** Karaf's etc can be relocated, and an access list installed elsewhere would have no effect. */
     @Test
     void featureInstallsFilesWhereKarafReadsThem() throws IOException {
         String feature = Files.readString(root().resolve("features/src/main/feature/feature.xml"));
         Matcher names = Pattern.compile("finalname=\"([^\"]*)\"").matcher(feature);
-        List<String> files = names.results().map(name -> name.group(1)).toList();
+        List<String> files = names.results().map(name -> name.group(1)).distinct().toList();
 
         try (Stream<Path> etc = Files.list(root().resolve("features/src/main/etc"));
                 Stream<Path> bin = Files.list(root().resolve("features/src/main/bin"))) {

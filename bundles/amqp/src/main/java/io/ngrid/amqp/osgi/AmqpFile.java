@@ -1,5 +1,6 @@
 package io.ngrid.amqp.osgi;
 
+import java.util.Locale;
 import io.ngrid.amqp.AmqpConfig;
 import java.util.Collections;
 import java.util.Dictionary;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  */
 record AmqpFile(Map<String, String> settings) {
     static final String NAME = "io.ngrid.amqp.cfg";
+    static final String REALM = "realm";
 
     /** Omits what Configuration Admin, File Install and Karaf add. */
     static AmqpFile of(Dictionary<String, ?> properties) {
@@ -20,7 +22,7 @@ record AmqpFile(Map<String, String> settings) {
         for (String key : Collections.list(properties.keys())) {
             String value = String.valueOf(properties.get(key)).strip();
             if (!value.isEmpty() && !key.matches("(service|felix|org\\.apache\\.karaf)\\..*")) {
-                settings.put(key, value);
+                settings.put(key.toLowerCase(Locale.ROOT), value);
             }
         }
         return new AmqpFile(settings);
@@ -29,9 +31,9 @@ record AmqpFile(Map<String, String> settings) {
     /** Throws {@link io.ngrid.api.ConfigurationException} for an unknown key or an invalid value. */
     AmqpConfig parse() {
         Map<String, String> others = new TreeMap<>(settings);
-        others.remove("realm");
+        others.remove(REALM);
         return AmqpConfig.builder()
-                .authenticator(new JaasAuthenticator(settings.getOrDefault("realm", "karaf")))
+                .authenticator(new JaasAuthenticator(settings.getOrDefault(REALM, "karaf")))
                 .settings(others)
                 .build();
     }

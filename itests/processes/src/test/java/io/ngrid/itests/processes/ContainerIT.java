@@ -1,5 +1,13 @@
 package io.ngrid.itests.processes;
 
+import jakarta.jms.JMSContext;
+import org.apache.qpid.jms.JmsConnectionFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import java.security.cert.CertificateFactory;
+import java.io.InputStream;
+import java.security.KeyStore;
+import java.security.GeneralSecurityException;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -54,6 +62,9 @@ class ContainerIT {
         withPassword.variables.put("NGRID_ADMIN_PASSWORD", PASSWORD);
         withPassword.variables.put("NGRID_JMX_HOST", "127.0.0.2");
         client.useTheTestPassword();
+        Path users = Files.writeString(installation.directory().resolve("users"), "shop = secret,manager");
+        installation.shareWithGroup(users);
+        client.variables.putAll(Map.of("NGRID_USERS_FILE", users.toString(), "NGRID_FEATURES", "ngrid-jms"));
         leader.variables.put("NGRID_HANDBACK", "off");
         leader.variables.put("NGRID_MAP_PRICES_NAME", "eu.prices");
         leader.variables.put("NGRID_MAP_PRICES_VALUE_CODEC", "bytes");
@@ -87,6 +98,8 @@ class ContainerIT {
                 .until(() -> Loopback.get(client.ports[3], "/ngrid-metrics/metrics")
                         .body()
                         .contains("ngrid_certificate_expiry_timestamp_seconds "));
+        client.awaitShell("service:list ConnectionFactory", "javax.jms.ConnectionFactory");
+        client.sendOverTls(certificates.resolve("first/trusted.pem"), "encrypted");
         mountSecret(certificates.resolve("renewed"));
 
         // JMX starts independently of the node.
@@ -130,7 +143,7 @@ class ContainerIT {
         leader.start();
         leader.awaitShell("ngrid:check", "OK   state", "3 of 3 voters heard");
         leader.resolve(pods);
-        assertThat(leader.shell("ngrid:queue-browse orders")).contains("kept", "missed");
+        assertThat(leader.shell("ngrid:queue-browse orders")).contains("kept", "encrypted", "missed");
         assertThat(leader.shell("bundle:list")).contains("Shell of the new image");
         assertThat(leader.shell("config:list '(service.pid=io.ngrid.*)'"))
                 .contains("handback = auto")
@@ -175,6 +188,7 @@ class ContainerIT {
         }
         for (Map<String, String> variables : List.of(first, files.systemdUnit())) {
             assertThat(variables).containsKeys("NGRID_NODE_ID", "NGRID_PEERS", "NGRID_TLS_KEY", "NGRID_JAVA_OPTS");
+            assertThat(variables).containsEntry("NGRID_AMQP_TLS_KEY", variables.get("NGRID_TLS_KEY"));
             assertThat(check(variables).exits(0)).isEmpty();
         }
     }
@@ -203,6 +217,7 @@ class ContainerIT {
                         "NGRID_JMX_PORT", "x",
                         "NGRID_HTTP_PORT", "0",
                         "NGRID_CONSOLE_REMOTE", "yes",
+                        "NGRID_FEATURES", "a/b",
                         "NGRID_SSH_HOST", "a b",
                         "NGRID_LOG_LEVEL", "INFOS",
                         "NGRID_ADMIN_PASSWORD_FILE", "missing",
@@ -211,6 +226,9 @@ class ContainerIT {
                 .entrySet()) {
             assertThat(check(Map.ofEntries(variable)).exits(EX_CONFIG)).contains(variable.getKey());
         }
+        assertThat(check(Map.of("NGRID_USERS_FILE", "missing")).exits(EX_CONFIG)).contains("NGRID_USERS_FILE");
+        assertThat(check(Map.of("NGRID_AMQP_PROT", "5671")).exits(EX_CONFIG))
+                .contains("prot is not a setting", "check the NGRID_AMQP_ variables");
         assertThat(check(Map.of("NGRID_ADMIN_PASSWORD", "s3cret,admin")).exits(EX_CONFIG))
                 .contains("the admin password is not allowed")
                 .doesNotContain("s3cret");
@@ -237,6 +255,11 @@ class ContainerIT {
         Run karaf = installation.start(variables, "karaf", "run");
         await().atMost(LONG)
                 .until(() -> KarafShell.run(ports[2], "ngrid:status").contains("LEADER"));
+
+        assertThat(KarafShell.run(ports[2], "bundle:list -s"))
+                .as("the distribution opens no AMQP port by itself")
+                .contains("io.ngrid.node")
+                .doesNotContain("io.ngrid.amqp");
 
         String features = Files.readString(artifact("ngrid-features", "-features.xml"))
                 .replaceFirst("name=\"ngrid-[0-9][^\"]*\"", "name=\"ngrid-next\"")
@@ -314,7 +337,7 @@ class ContainerIT {
         final Path volume;
         private final String name;
         private final Path hosts;
-        private final int[] ports = Ports.free(4);
+        private final int[] ports = Ports.free(5);
         String address;
         Run run;
 
@@ -337,12 +360,34 @@ class ContainerIT {
                     "NGRID_SSH_PORT", "" + ports[0],
                     "NGRID_JMX_PORT", "" + ports[1],
                     "NGRID_JMX_SERVER_PORT", "" + ports[2]));
+            assertThat(variables.put("NGRID_AMQP_HOST", "127.0.0.1")).isEqualTo("0.0.0.0");
+            assertThat(variables.put("NGRID_AMQP_PORT", "" + ports[4])).isEqualTo("5671");
         }
 
         /** The status of a probe of the StatefulSet. */
         int probe(String probe) throws IOException, InterruptedException {
             return Loopback.get(ports[3], new DeploymentFiles(installation.home()).probePath(probe))
                     .statusCode();
+        }
+
+        /** Sends to the queue orders. The host name is not verified, because only the pods can resolve it. */
+        void sendOverTls(Path trusted, String text) throws IOException, GeneralSecurityException {
+            KeyStore authorities = KeyStore.getInstance("PKCS12");
+            authorities.load(null, null);
+            try (InputStream pem = Files.newInputStream(trusted)) {
+                authorities.setCertificateEntry(
+                        "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(authorities);
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(null, trust.getTrustManagers(), null);
+            JmsConnectionFactory factory =
+                    new JmsConnectionFactory("amqps://127.0.0.1:" + ports[4] + "?transport.verifyHost=false");
+            factory.setSslContext(tls);
+            try (JMSContext jms = factory.createContext("shop", "secret")) {
+                jms.createProducer().send(jms.createQueue("orders"), text);
+            }
         }
 
         String host() {

@@ -27,7 +27,7 @@ final class DeploymentFiles {
         Map<String, String> fields = Map.of("metadata.name", name, "metadata.namespace", namespace);
         Map<String, String> variables = new HashMap<>();
         Matcher entry = Pattern.compile(
-                        "- name: ([A-Z_]+)\\s+(?:value: (.*)|valueFrom:\\s+fieldRef:\\s+fieldPath: (.*))")
+                        "- name: ([A-Z_]+)\\s+(?:value: \"?([^\"\n]*)\"?|valueFrom:\\s+fieldRef:\\s+fieldPath: (.*))")
                 .matcher(text("kubernetes.yaml"));
         while (entry.find()) {
             String value = entry.group(2) == null

@@ -1,5 +1,7 @@
 package io.ngrid.itests.processes;
 
+import java.util.stream.Stream;
+import io.ngrid.testkit.jms.JmsWorkload;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,13 +28,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The procedure of docs/upgrading.md on three stock Karafs, each with a producer and two workers. Upgrades share a cluster, because
- * booting it takes longer than an upgrade.
+ * booting it takes longer than an upgrade. In the first test, JMS clients outside the containers fail over between the nodes.
  */
 @Timeout(
         value = 30,
         unit = TimeUnit.MINUTES) // six boots and fourteen upgrades may exceed the default on a busy machine
 class HotUpgradeIT {
     private static final int WITH_FEATURE = 2;
+    private static final String TEMPORARY = "\"temporary\":true";
     private static final int PAGE = 10_000;
 
     @RegisterExtension
@@ -51,15 +54,53 @@ class HotUpgradeIT {
         Kar built = Kar.built();
         startCluster(built, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
 
+        try (JmsWorkload jms = new JmsWorkload(installAmqp(), "karaf", "karaf")) {
+            jms.start();
+            jms.awaitProgress();
+            killLeaderAndUpgrade(built, jms);
+
+            assertThat(jms.failovers().values()).as("reconnections of each client").allMatch(count -> count > 0);
+            assertThat(jms.finish().violations()).isEmpty();
+        }
+        eventually()
+                .untilAsserted(() -> assertThat(nodes.get(0).run("ngrid:queue-list --json; ngrid:topic-list --json"))
+                        .contains("load.")
+                        .doesNotContain(TEMPORARY));
+    }
+
+    /** Installs the JMS features from the KAR, and returns the address of each node. */
+    private List<String> installAmqp() throws IOException {
+        List<String> addresses = new ArrayList<>();
+        for (ShopContainer node : nodes) {
+            int port = Ports.free(1)[0];
+            node.karaf().edit("io.ngrid.amqp.cfg", Map.of("port", "" + port, "lease", "5s"));
+            node.run("feature:install ngrid-jms ngrid-jakarta-jms");
+            addresses.add("amqp://127.0.0.1:" + port);
+        }
+        return addresses;
+    }
+
+    private void killLeaderAndUpgrade(Kar built, JmsWorkload jms) throws IOException {
         ShopContainer killed = leader();
         killed.karaf().kill();
         nodes.stream().filter(node -> node != killed).forEach(ShopContainer::awaitWork);
+        jms.awaitProgress();
         killed.karaf().start();
         KarafNodes.awaitBoot(killed.karaf());
         killed.awaitWork();
 
         Runnable assertNothingRepeated = watchForRepeats();
-        upgradeWithSameApi(built, NextKar.withSameApi(built, karafs.directory()));
+        Kar next = NextKar.withSameApi(built, karafs.directory());
+        upgradeWithSameApi(built, next, jms);
+        for (ShopContainer node : nodes) {
+            assertThat(node.bundles())
+                    .containsKeys(Stream.of("amqp", "jms", "jakarta-jms")
+                            .map(name -> "mvn:io.ngrid/ngrid-" + name + "/" + next.version())
+                            .toArray(String[]::new));
+            eventually()
+                    .untilAsserted(() -> assertThat(node.run("service:list ConnectionFactory"))
+                            .contains("javax.jms.ConnectionFactory", "jakarta.jms.ConnectionFactory"));
+        }
 
         assertNothingLostAndEachOrderBilledOnce();
         assertNothingRepeated.run();
@@ -78,6 +119,9 @@ class HotUpgradeIT {
         raiseFeatureLevel(Release.LEVEL_9);
         upgradeWithNewApi(last, built);
         assertLevel(Release.LEVEL_9);
+        for (ShopContainer node : nodes) {
+            assertThat(node.bundles().keySet()).as("an upgrade opens no port").noneMatch(url -> url.contains("amqp"));
+        }
         raiseFeatureLevel(Release.CURRENT);
         checkScripts();
         uninstall(old, built);
@@ -177,7 +221,7 @@ class HotUpgradeIT {
         }
     }
 
-    private void upgradeWithSameApi(Kar from, Kar to) throws IOException {
+    private void upgradeWithSameApi(Kar from, Kar to, JmsWorkload jms) throws IOException {
         followersThenLeader(node -> {
             List<String> activations = node.journal(Journal.ACTIVATED);
             List<String> failures = node.journal(Journal.FAILED);
@@ -188,6 +232,7 @@ class HotUpgradeIT {
             assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
             assertThat(node.journal(Journal.ACTIVATED)).as("activations").isEqualTo(activations);
             assertThat(node.journal(Journal.FAILED)).as("failed offers").isEqualTo(failures);
+            jms.awaitProgress();
         });
     }
 

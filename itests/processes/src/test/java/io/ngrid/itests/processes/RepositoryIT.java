@@ -113,7 +113,7 @@ class RepositoryIT {
             Attributes headers = file.getManifest().getMainAttributes();
             assertThat(new Parameters(headers.getValue("Import-Package")).keySet())
                     .allMatch(name -> name.matches(
-                                    "(io\\.ngrid|java|javax|jdk|sun|org\\.w3c\\.dom|org\\.xml\\.sax|org\\.osgi|org\\.slf4j"
+                                    "(io\\.ngrid|jakarta\\.jms|java|javax|jdk|sun|org\\.w3c\\.dom|org\\.xml\\.sax|org\\.osgi|org\\.slf4j"
                                             + "|org\\.apache\\.karaf|com\\.esotericsoftware\\.kryo)\\b.*")
                             || (artifact.equals("ngrid-shell") && KARAF_SHELL.contains(name)));
             new Parameters(headers.getValue("Export-Package"))

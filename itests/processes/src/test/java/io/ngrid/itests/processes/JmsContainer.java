@@ -1,0 +1,144 @@
+package io.ngrid.itests.processes;
+
+import static io.ngrid.itests.processes.ShopContainer.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.itests.jms.JmsProbe;
+import io.ngrid.itests.watcher.Watcher;
+import io.ngrid.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** One stock Karaf for a test class, with Karaf's feature jms, Camel and the feature ngrid, but none of NGrid's JMS features. */
+final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    /**
+     * Camel 2 needs Spring 5, whose features would bring a second Karaf. The commands are those of the previous patch release,
+     * which more Maven mirrors have.
+     */
+    private static final String FEATURE_PROCESSING = """
+            <featuresProcessing xmlns="http://karaf.apache.org/xmlns/features-processing/v1.0.0">
+              <blacklistedRepositories>
+                <repository>mvn:org.apache.karaf.features/standard/4.4.7/xml/features</repository>
+                <repository>mvn:org.ops4j.pax.web/pax-web-features/8.0.30/xml/features</repository>
+                <repository>mvn:org.apache.cxf.karaf/apache-cxf/3.3.10/xml/features</repository>
+                <repository>mvn:org.apache.jclouds.karaf/jclouds-karaf/2.1.1/xml/features</repository>
+                <repository>mvn:ca.uhn.hapi.fhir.karaf/hapi-fhir/3.5.0/xml/features</repository>
+              </blacklistedRepositories>
+              <bundleReplacements>
+                <bundle originalUri="mvn:org.apache.karaf.jms/org.apache.karaf.jms.core/4.4.10"
+                        replacement="mvn:org.apache.karaf.jms/org.apache.karaf.jms.core/4.4.9" mode="maven"/>
+              </bundleReplacements>
+            </featuresProcessing>
+            """;
+
+    private static final List<String> REPOSITORIES = List.of(
+            "mvn:org.apache.karaf.features/enterprise/4.4.10/xml/features",
+            "mvn:org.apache.karaf.features/spring-legacy/4.4.7/xml/features",
+            "mvn:org.apache.camel.karaf/apache-camel/2.25.4/xml/features");
+
+    final int amqpPort = Ports.free(1)[0];
+    private final KarafNodes karafs = new KarafNodes();
+    private ShopContainer karaf;
+    private Path probe;
+    private Path example;
+    private boolean failed = true;
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        karafs.beforeEach(context);
+        karaf = new ShopContainer(karafs.stock("node-1"));
+        edit(
+                "org.ops4j.pax.url.mvn.cfg",
+                Map.of(
+                        "org.ops4j.pax.url.mvn.localRepository",
+                        System.getProperty("org.ops4j.pax.url.mvn.localRepository"),
+                        "org.ops4j.pax.url.mvn.repositories",
+                        "https://repo.maven.apache.org/maven2@id=central"));
+        Files.writeString(file("etc/org.apache.karaf.features.xml"), FEATURE_PROCESSING);
+        Files.writeString(
+                file("etc/users.properties"), "shop = secret,shop\nreader = secret,viewer\n", StandardOpenOption.APPEND);
+        Files.writeString(
+                file("etc/io.ngrid.queue-letters.cfg"),
+                JmsPage.blocks("properties").get(0));
+        edit("io.ngrid.node.cfg", Map.of("port", "" + Ports.free(1)[0], "operation.timeout", "2m"));
+        edit("io.ngrid.amqp.cfg", Map.of("port", "" + amqpPort, "role.shop.send", "letters"));
+        edit("io.ngrid.jms.cfg", Map.of("jms.deserializationPolicy.allowList", "java.lang, io.ngrid.itests"));
+        karaf.karaf().start();
+        probe = new TestBundle("probe").packageOf(JmsProbe.class).writeTo(karafs.directory());
+        example = JmsPage.bundle(karafs.directory());
+        Path watcher = new TestBundle("watcher")
+                .packageOf(Watcher.class)
+                .header("Bundle-Activator", Watcher.class.getName())
+                .writeTo(karafs.directory());
+        KarafNodes.awaitBoot(karaf.karaf());
+        REPOSITORIES.forEach(repository -> run("feature:repo-add " + repository));
+        run("kar:install file:" + System.getProperty("ngrid.kar"));
+        karaf.shell("feature:install jms camel-blueprint camel-jms ngrid");
+        // Those features refresh the shell, which ends the command before it can report.
+        awaitOutput("ngrid:status; camel:context-list; jms:connectionfactories", "LEADER");
+        run("bundle:install -s " + watcher.toUri());
+        failed = false;
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        failed |= context.getExecutionException().isPresent();
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException {
+        karafs.close(failed);
+    }
+
+    /** Starts the bundles {@code probe} and {@code example}, and the Camel routes. */
+    void deployApplications() throws IOException {
+        run("bundle:install -s " + probe.toUri() + " " + example.toUri());
+        Files.move(
+                Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(0)), file("deploy/routes.xml"));
+        awaitProbe();
+    }
+
+    void awaitProbe() {
+        awaitOutput("service:list JmsProbe", "osgi.command.scope = probe");
+    }
+
+    Path file(String name) {
+        return karaf.file(name);
+    }
+
+    void edit(String file, Map<String, String> values) throws IOException {
+        karaf.karaf().edit(file, values);
+    }
+
+    String run(String command) {
+        return karaf.run(command);
+    }
+
+    /** Calls a method of {@link JmsProbe}. */
+    String probe(String call) {
+        return run("echo (probe:" + call + ")").strip();
+    }
+
+    void awaitOutput(String command, String expected) {
+        eventually().untilAsserted(() -> assertThat(karaf.shell(command)).contains(expected));
+    }
+
+    void awaitText(String file, String expected) {
+        eventually().untilAsserted(() -> assertThat(file(file)).content().contains(expected));
+    }
+
+    /** The output of a diagnostic command of the JDK. */
+    String jcmd(String command) throws IOException {
+        Path jcmd = Path.of(System.getProperty("ngrid.karaf.java.home"), "bin", "jcmd");
+        return KarafNodes.run(
+                new ProcessBuilder(jcmd.toString(), "" + karaf.karaf().pid(), command));
+    }
+}

@@ -1,0 +1,226 @@
+package io.ngrid.itests.processes;
+
+import static io.ngrid.itests.processes.ShopContainer.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.itests.watcher.Watcher;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSSecurityRuntimeException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Map;
+import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The features ngrid-amqp, ngrid-jms and ngrid-jakarta-jms in one stock Karaf, with the examples of docs/jms.md. */
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class JmsIT {
+    @RegisterExtension
+    static final JmsContainer KARAF = new JmsContainer();
+
+    private static final long WAIT_MILLIS = 120_000;
+
+    /** Another broker may still own the port when an application moves to NGrid. */
+    @BeforeAll
+    static void installWhileThePortIsBusy() throws IOException {
+        assertThat(KARAF.run("bundle:list -s")).contains("io.ngrid.node").doesNotContain("io.ngrid.amqp");
+        try (ServerSocket busy = new ServerSocket(KARAF.amqpPort, 1, InetAddress.getLoopbackAddress())) {
+            KARAF.run(JmsPage.command("feature:install"));
+            assertThat(KARAF.file(Watcher.FILE))
+                    .as("stopped or refreshed bundles")
+                    .isEmptyFile();
+            KARAF.deployApplications();
+
+            assertThat(KARAF.probe("send letters first")).isEqualTo("sent");
+            assertThat(KARAF.run("ngrid:status")).contains("LEADER", "" + busy.getLocalPort());
+        }
+        awaitPort();
+    }
+
+    private static void awaitPort() {
+        eventually().ignoreExceptions().until(() -> {
+            try (JMSContext jms = connect("karaf", "karaf")) {
+                return jms.createTemporaryQueue() != null;
+            }
+        });
+    }
+
+    /** Without failover, so that a lost connection fails the test. */
+    private static JMSContext connect(String user, String password) {
+        return new JmsConnectionFactory("amqp://127.0.0.1:" + KARAF.amqpPort).createContext(user, password);
+    }
+
+    private static void send(String user, String password, String queue) {
+        try (JMSContext jms = connect(user, password)) {
+            jms.createProducer().send(jms.createQueue(queue), "from " + user);
+        }
+    }
+
+    @Test
+    void anOrderPassesTheCommandTheComponentCamelAndAWorker() throws IOException {
+        KARAF.run(JmsPage.command("jms:send"));
+
+        KARAF.awaitText("console.log", "posted: letter with invoice for book");
+    }
+
+    @Test
+    void aJakartaClientGetsItsReplyFromAJavaxRoute() {
+        assertThat(KARAF.probe("request prices tea")).isEqualTo("tea costs 12");
+    }
+
+    @Test
+    void theContainerKeepsItsJmsApi() {
+        assertThat(KARAF.run("package:exports -p javax.jms --no-format"))
+                .contains("javax.jms-api")
+                .doesNotContain("ngrid");
+    }
+
+    @Test
+    void karafsCommandsWork() {
+        assertThat(KARAF.run("jms:connectionfactories")).contains("ngrid");
+        assertThat(KARAF.run("jms:info ngrid")).contains("Qpid");
+        KARAF.run("jms:send ngrid inbox one; jms:send jms/ngrid inbox two");
+
+        assertThat(KARAF.run("jms:count ngrid inbox")).containsPattern("(?m)^\\s*2\\s*$");
+        assertThat(KARAF.run("jms:browse ngrid inbox")).containsSubsequence("one", "two");
+        // These two end when no message arrives for a moment.
+        eventually().untilAsserted(() -> {
+            KARAF.run("jms:move ngrid inbox archive");
+            assertThat(KARAF.run("jms:browse ngrid archive")).containsSubsequence("one", "two");
+        });
+        eventually().untilAsserted(() -> {
+            KARAF.run("jms:consume ngrid archive");
+            assertThat(KARAF.run("jms:count ngrid archive")).containsPattern("(?m)^\\s*0\\s*$");
+        });
+    }
+
+    @Test
+    void clientsLogInThroughTheRealmAndHaveItsRoles() {
+        send("shop", "secret", "letters");
+        KARAF.awaitText("console.log", "posted: from shop");
+
+        assertThatThrownBy(() -> send("shop", "secret", "orders")).isInstanceOf(JMSSecurityRuntimeException.class);
+        assertThatThrownBy(() -> send("shop", "wrong", "letters")).isInstanceOf(JMSSecurityRuntimeException.class);
+        assertThatThrownBy(() -> send("reader", "secret", "letters")).isInstanceOf(JMSSecurityRuntimeException.class);
+        assertThatThrownBy(() -> send(null, null, "letters")).isInstanceOf(JMSSecurityRuntimeException.class);
+    }
+
+    @Test
+    void theLocalFactoryChecksAGivenLogin() {
+        assertThat(KARAF.probe("send letters local shop secret")).isEqualTo("sent");
+        assertThat(KARAF.probe("send orders local shop secret")).contains("JMSSecurityRuntimeException");
+        assertThat(KARAF.probe("send letters local shop wrong")).contains("JMSSecurityRuntimeException");
+    }
+
+    @Test
+    void aReusedConnectionBehavesLikeANewOne() {
+        assertThat(KARAF.probe("reuse")).isEqualTo("reused=true shared=false listener=null stopped=true started=true");
+        assertThat(KARAF.probe("identify reports")).isEqualTo("[reports, reports]");
+    }
+
+    @Test
+    void aClosedSessionReturnsItsUnacknowledgedMessages() {
+        assertThat(KARAF.probe("abandon")).isEqualTo("[kept false, kept true]");
+    }
+
+    @Test
+    void anObjectMessageHasTheAllowedClassesOfTheReceivingBundle() {
+        assertThat(KARAF.probe("objects"))
+                .startsWith("[Parcel[content=book], ")
+                .contains("Forbidden class java.io.File");
+    }
+
+    @Test
+    void theConnectionsOfAStoppedBundleAreClosed() {
+        KARAF.probe("listen forgetful forgotten");
+        assertThat(KARAF.run("ngrid:connection-list --wide")).contains("forgetful");
+        assertThat(KARAF.probe("identify forgetful")).contains("InvalidClientIDException");
+
+        KARAF.run("bundle:restart probe");
+
+        KARAF.awaitProbe();
+        assertThat(KARAF.probe("identify forgetful")).isEqualTo("[forgetful, forgetful]");
+    }
+
+    @Test
+    void aRemoteConnectionSurvivesARestartAndAnUpdateOfTheNodeBundle() {
+        try (JMSContext jms = connect("karaf", "karaf")) {
+            JMSConsumer consumer = jms.createConsumer(jms.createQueue("steady"));
+            for (String command : new String[] {"bundle:restart", "bundle:update"}) {
+                KARAF.run(command + " io.ngrid.node");
+
+                jms.createProducer().send(jms.createQueue("steady"), command);
+                assertThat(consumer.receiveBody(String.class, WAIT_MILLIS)).isEqualTo(command);
+            }
+        }
+    }
+
+    @Test
+    void anInvalidFileIsReportedAndTheServerKeepsRunning() throws IOException {
+        try (JMSContext jms = connect("karaf", "karaf")) {
+            jms.start();
+            KARAF.edit("io.ngrid.amqp.cfg", Map.of("lease", "soon"));
+            KARAF.awaitOutput("ngrid:status", "lease = soon is not allowed");
+            KARAF.edit("io.ngrid.amqp.cfg", Map.of("lease", ""));
+            eventually().until(() -> !KARAF.run("ngrid:status").contains("soon"));
+
+            jms.createProducer().send(jms.createQueue("letters"), "on the same connection");
+        }
+        KARAF.awaitText("console.log", "posted: on the same connection");
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void localConnectionsFollowTheServerAndEndWithTheirFactory() throws IOException {
+        KARAF.probe("listen follower followed");
+
+        KARAF.run("bundle:restart io.ngrid.amqp");
+        assertThat(KARAF.probe("send followed restarted")).isEqualTo("sent");
+        assertThat(KARAF.probe("heard")).isEqualTo("restarted");
+
+        KARAF.run("ngrid:queue-create empty");
+        KARAF.edit("io.ngrid.amqp.cfg", Map.of("port", "off", "role.shop.send", "empty"));
+        KARAF.awaitOutput("echo (probe:send empty x shop secret)", "sent");
+        assertThatThrownBy(() -> send("karaf", "karaf", "letters")).hasMessageContaining("refused");
+        assertThat(KARAF.probe("send followed reconfigured")).isEqualTo("sent");
+        // The acknowledgement of the first message may have been lost in the restart.
+        eventually().until(() -> KARAF.probe("heard"), "reconfigured"::equals);
+
+        KARAF.edit("io.ngrid.jms.cfg", Map.of("jms.prefetchPolicy.al", "1"));
+        KARAF.awaitText("data/log/karaf.log", "io.ngrid.jms.cfg is not applied: jms.prefetchPolicy.al is not a known");
+        KARAF.run("config:edit io.ngrid.jms; config:property-delete jms.prefetchPolicy.al;"
+                + " config:property-set roles manager; config:update");
+        KARAF.awaitOutput("echo (probe:heard)", "io.ngrid.jms.cfg has changed");
+        KARAF.awaitOutput("echo (probe:send unknown x)", "JMSSecurityRuntimeException");
+        assertThat(KARAF.probe("send orders pen")).isEqualTo("sent");
+        KARAF.awaitText("console.log", "posted: letter with invoice for pen");
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void uninstallingLeavesNoThreadOrClassLoader() throws IOException {
+        assertThat(KARAF.jcmd("Thread.print")).contains("QpidJMS", "ngrid-amqp");
+        assertThat(KARAF.jcmd("GC.class_histogram")).contains("org.apache.qpid.jms.", "org.apache.qpid.protonj2.");
+
+        KARAF.run("bundle:uninstall probe example routes.xml; feature:uninstall ngrid-jms ngrid-jakarta-jms");
+
+        eventually()
+                .untilAsserted(() -> assertThat(KARAF.jcmd("Thread.print"))
+                        .doesNotContain("Qpid", "JmsSession", "AmqpProvider", "Failover", "ngrid-amqp", "ngrid-jms"));
+        eventually()
+                .untilAsserted(() -> assertThat(KARAF.jcmd("GC.class_histogram").lines())
+                        .filteredOn(line -> line.contains("org.apache.qpid."))
+                        .isEmpty());
+        assertThat(KARAF.run("ngrid:status")).contains("LEADER");
+    }
+}
