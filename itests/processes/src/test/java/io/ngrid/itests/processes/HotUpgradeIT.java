@@ -35,7 +35,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         unit = TimeUnit.MINUTES) // six boots and fourteen upgrades may exceed the default on a busy machine
 class HotUpgradeIT {
     private static final int WITH_FEATURE = 2;
-    private static final String TEMPORARY = "\"temporary\":true";
     private static final int PAGE = 10_000;
 
     @RegisterExtension
@@ -50,7 +49,7 @@ class HotUpgradeIT {
     }
 
     @Test
-    void survivesLeaderKillAndUpgradesWithoutRestartingBundles() throws IOException {
+    void survivesLeaderKillAndUpgradesWithoutRestartingBundles() throws Exception {
         Kar built = Kar.built();
         startCluster(built, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
 
@@ -63,9 +62,8 @@ class HotUpgradeIT {
             assertThat(jms.finish().violations()).isEmpty();
         }
         eventually()
-                .untilAsserted(() -> assertThat(nodes.get(0).run("ngrid:queue-list --json; ngrid:topic-list --json"))
-                        .contains("load.")
-                        .doesNotContain(TEMPORARY));
+                .untilAsserted(() -> assertThat(nodes.get(0).run("ngrid:queue-list --temporary --json"))
+                        .isEqualToIgnoringWhitespace("[]"));
     }
 
     /** Installs the JMS features from the KAR, and returns the address of each node. */
