@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -49,6 +50,14 @@ class TopicServiceTest {
 
     private TemporaryQueue<String> subscribeTemporarily() {
         return topic.subscribeTemporarily(HeaderFilter.ALL, TemporaryQueue.DEFAULT_CAPACITY_BYTES);
+    }
+
+    @Test
+    void theCodecAmqpNeedsNoService() {
+        DistributedTopic<AmqpMessage> news = fixture.service(ObjectKind.TOPIC, "news", TopicSettings.of("news", "amqp"));
+        DistributedQueue<AmqpMessage> reader = news.subscribe("reader", HeaderFilter.ALL);
+        news.publish(AmqpMessage.ofText("tea"));
+        assertThat(reader.remove().text()).contains("tea");
     }
 
     @Test
