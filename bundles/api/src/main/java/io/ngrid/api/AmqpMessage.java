@@ -96,7 +96,8 @@ public final class AmqpMessage {
         Matcher named = CHARSET.matcher(contentType().orElse(""));
         try {
             Charset charset = named.find() ? Charset.forName(named.group(1)) : StandardCharsets.UTF_8;
-            return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+            return Optional.of(
+                    charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException | IllegalArgumentException e) {
             return Optional.empty();
         }

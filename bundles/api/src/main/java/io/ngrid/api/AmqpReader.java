@@ -170,7 +170,9 @@ final class AmqpReader {
         if (codePoint > Character.MAX_CODE_POINT) {
             throw malformed();
         }
-        return codePoint <= Character.MAX_VALUE ? Character.valueOf((char) codePoint) : Character.toString((int) codePoint);
+        return codePoint <= Character.MAX_VALUE
+                ? Character.valueOf((char) codePoint)
+                : Character.toString((int) codePoint);
     }
 
     private List<@Nullable Object> items(int code, int depth) {

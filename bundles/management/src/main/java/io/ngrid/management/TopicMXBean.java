@@ -35,7 +35,8 @@ public interface TopicMXBean {
     @Description("Names of the subscriptions whose capacity refuses publications.")
     List<String> getFullSubscriptions();
 
-    @Description("Publishes a text, and returns 'published' or 'duplicate'. Requires the string, bytes, json or amqp codec.")
+    @Description(
+            "Publishes a text, and returns 'published' or 'duplicate'. Requires the string, bytes, json or amqp codec.")
     String publishText(
             @Description("The element.") String text,
             @Description(

@@ -54,7 +54,8 @@ class TopicServiceTest {
 
     @Test
     void theCodecAmqpNeedsNoService() {
-        DistributedTopic<AmqpMessage> news = fixture.service(ObjectKind.TOPIC, "news", TopicSettings.of("news", "amqp"));
+        DistributedTopic<AmqpMessage> news =
+                fixture.service(ObjectKind.TOPIC, "news", TopicSettings.of("news", "amqp"));
         DistributedQueue<AmqpMessage> reader = news.subscribe("reader", HeaderFilter.ALL);
         news.publish(AmqpMessage.ofText("tea"));
         assertThat(reader.remove().text()).contains("tea");

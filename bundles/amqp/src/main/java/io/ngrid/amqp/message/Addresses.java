@@ -39,7 +39,8 @@ public final class Addresses {
     /** Returns an address of a name: the original one, unless the name was shortened. */
     public static String toAddress(String name) {
         String address = ESCAPE.matcher(name)
-                .replaceAll(code -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), 16))));
+                .replaceAll(
+                        code -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), 16))));
         return address.equals(name) || toName(address).equals(name) ? address : name;
     }
 
@@ -48,12 +49,11 @@ public final class Addresses {
         StringBuilder name = new StringBuilder();
         for (int i = 0; i < address.length() && name.length() <= MAX_ESCAPED; i++) {
             char next = address.charAt(i);
-            boolean plain =
-                    switch (next) {
-                        case '.' -> i > 0 && i < address.length() - 1 && address.charAt(i - 1) != '.';
-                        case '_' -> !address.startsWith("x", i + 1);
-                        default -> isAllowed(next);
-                    };
+            boolean plain = switch (next) {
+                case '.' -> i > 0 && i < address.length() - 1 && address.charAt(i - 1) != '.';
+                case '_' -> !address.startsWith("x", i + 1);
+                default -> isAllowed(next);
+            };
             if (plain) {
                 name.append(next);
             } else {

@@ -74,7 +74,8 @@ final class Body {
             } else if (Cursor.isMap(format)) {
                 throw refusal(codec, "a map");
             } else {
-                throw refusal(codec, Cursor.isList(format) ? "a list or stream" : "a value that is neither text nor bytes");
+                throw refusal(
+                        codec, Cursor.isList(format) ? "a list or stream" : "a value that is neither text nor bytes");
             }
         }
         return gaps;
@@ -102,7 +103,8 @@ final class Body {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(payload)).toString();
             return new Body(text.getBytes(UTF_8), List.of());
         } catch (CharacterCodingException | IllegalArgumentException e) {
-            throw refusal(codec, "bytes that cannot be read in the character set " + Printable.value(parameter.group(1)));
+            throw refusal(
+                    codec, "bytes that cannot be read in the character set " + Printable.value(parameter.group(1)));
         }
     }
 

@@ -27,7 +27,9 @@ final class Encoded {
     }
 
     static byte[] uint(long value) {
-        return value < 256 ? new byte[] {0x52, (byte) value} : start(0x70, 4).putInt((int) value).array();
+        return value < 256
+                ? new byte[] {0x52, (byte) value}
+                : start(0x70, 4).putInt((int) value).array();
     }
 
     static byte[] ulong(long value) {
@@ -35,7 +37,10 @@ final class Encoded {
     }
 
     static byte[] uuid(UUID value) {
-        return start(0x98, 16).putLong(value.getMostSignificantBits()).putLong(value.getLeastSignificantBits()).array();
+        return start(0x98, 16)
+                .putLong(value.getMostSignificantBits())
+                .putLong(value.getLeastSignificantBits())
+                .array();
     }
 
     static byte[] binary(byte[] value) {
@@ -63,7 +68,11 @@ final class Encoded {
     }
 
     static byte[] section(int descriptor, byte[] value) {
-        return start(0, 2 + value.length).put((byte) 0x53).put((byte) descriptor).put(value).array();
+        return start(0, 2 + value.length)
+                .put((byte) 0x53)
+                .put((byte) descriptor)
+                .put(value)
+                .array();
     }
 
     private static byte[] variable(int shortCode, byte[] content) {

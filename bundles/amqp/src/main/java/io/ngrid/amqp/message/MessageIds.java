@@ -32,7 +32,9 @@ final class MessageIds {
         if (id instanceof BigInteger || id instanceof Long || id instanceof Integer) {
             return ULONG + id;
         }
-        return id instanceof byte[] bytes ? BINARY + HexFormat.of().withUpperCase().formatHex(bytes) : null;
+        return id instanceof byte[] bytes
+                ? BINARY + HexFormat.of().withUpperCase().formatHex(bytes)
+                : null;
     }
 
     /** Encodes the ID that a text stands for. A text that only resembles a typed ID is a string. */

@@ -34,11 +34,13 @@ public final class Messages {
         return toElement(message, codec, deduplicateById, origin, System.currentTimeMillis());
     }
 
-    static Element toElement(Message message, String codec, boolean deduplicateById, @Nullable String origin, long now) {
+    static Element toElement(
+            Message message, String codec, boolean deduplicateById, @Nullable String origin, long now) {
         OfferOptions options = Offers.options(message, deduplicateById, now);
         UUID sender = origin == null ? null : Digests.of(origin);
         if (codec.equals(AMQP)) {
-            return new Element(message.bytes(), options.withAttachment(Attachment.ofWhole(sender), Headers.of(message)));
+            return new Element(
+                    message.bytes(), options.withAttachment(Attachment.ofWhole(sender), Headers.of(message)));
         }
         Body body = Body.of(message, codec);
         byte[] rest = Attachment.around(message.bytes(), body.gaps, sender);

@@ -127,7 +127,8 @@ final class Sections {
 
     /** Replaces or adds a section other than the body. */
     Sections with(Section section, List<byte[]> items) {
-        return splice(section, Encoded.section(section.code, section.isMap() ? Encoded.map(items) : Encoded.list(items)));
+        return splice(
+                section, Encoded.section(section.code, section.isMap() ? Encoded.map(items) : Encoded.list(items)));
     }
 
     /** Removes a section other than the body. */

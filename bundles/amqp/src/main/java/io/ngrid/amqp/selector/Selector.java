@@ -28,7 +28,8 @@ public final class Selector {
     public static final Selector ALL = new Selector("", evaluation -> true, false, null);
 
     /** Part of the stored filter of subscriptions. It is a comment, so that the rest of the text keeps its meaning and its limits. */
-    private static final Pattern NO_LOCAL = Pattern.compile("/\\* noLocal (\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}) \\*/ ?");
+    private static final Pattern NO_LOCAL =
+            Pattern.compile("/\\* noLocal (\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}) \\*/ ?");
 
     private final String condition;
     private final Term term;
@@ -56,7 +57,11 @@ public final class Selector {
         }
         try {
             Source source = new Source(condition);
-            return new Selector(condition, new Terms(source.likes()).compile(source.parse()), !source.likes().isEmpty(), excluded);
+            return new Selector(
+                    condition,
+                    new Terms(source.likes()).compile(source.parse()),
+                    !source.likes().isEmpty(),
+                    excluded);
         } catch (IllegalArgumentException e) {
             throw new Refusal(
                     AmqpError.INVALID_FIELD,

@@ -58,7 +58,8 @@ final class Source {
             }
         } catch (TokenMgrError e) {
             throw new IllegalArgumentException(
-                    "it has an unexpected character or an unclosed quote. Put a name with special characters in double quotes", e);
+                    "it has an unexpected character or an unclosed quote. Put a name with special characters in double quotes",
+                    e);
         }
         int next = 0;
         while (next < tokens.size()) {
@@ -77,7 +78,9 @@ final class Source {
             return new SelectorParserImpl(new StringReader(prepared.toString())).JmsSelector();
         } catch (ParseException | RuntimeException e) {
             throw new IllegalArgumentException(
-                    "it is not a condition in the syntax of JMS" + (e.getMessage() == null ? "" : " (" + Printable.value(e.getMessage()) + ")"), e);
+                    "it is not a condition in the syntax of JMS"
+                            + (e.getMessage() == null ? "" : " (" + Printable.value(e.getMessage()) + ")"),
+                    e);
         }
     }
 

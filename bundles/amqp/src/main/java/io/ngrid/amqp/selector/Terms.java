@@ -42,7 +42,8 @@ final class Terms {
         Term operand = symbol.equals("-") ? value(expression.getRight()) : compile(expression.getRight());
         return switch (symbol) {
             case "" -> evaluation -> evaluation.truth(operand.evaluate(evaluation));
-            case "NOT" -> evaluation -> operand.evaluate(evaluation) instanceof Boolean truth ? Boolean.valueOf(!truth) : null;
+            case "NOT" ->
+                evaluation -> operand.evaluate(evaluation) instanceof Boolean truth ? Boolean.valueOf(!truth) : null;
             case "-" -> evaluation -> Numbers.negate(evaluation.number(operand.evaluate(evaluation)));
             case "LIKE" -> like(operand, likes.next());
             default -> evaluation -> in(expression, operand.evaluate(evaluation));
@@ -50,7 +51,8 @@ final class Terms {
     }
 
     private static Term like(Term operand, Like pattern) {
-        return evaluation -> operand.evaluate(evaluation) instanceof String text ? pattern.matches(text, evaluation) : null;
+        return evaluation ->
+                operand.evaluate(evaluation) instanceof String text ? pattern.matches(text, evaluation) : null;
     }
 
     /** Only the parser's expression knows its list. */
@@ -82,7 +84,9 @@ final class Terms {
             case ">=" -> comparison(left, right, order -> order >= 0);
             default ->
                 evaluation -> Numbers.calculate(
-                        symbol.charAt(0), evaluation.number(left.evaluate(evaluation)), evaluation.number(right.evaluate(evaluation)));
+                        symbol.charAt(0),
+                        evaluation.number(left.evaluate(evaluation)),
+                        evaluation.number(right.evaluate(evaluation)));
         };
     }
 

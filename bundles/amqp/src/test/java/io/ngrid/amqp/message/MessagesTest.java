@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.qpid.jms.provider.amqp.message.AmqpMessageIdHelper;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.UnsignedByte;
@@ -40,7 +41,6 @@ import org.apache.qpid.proton.amqp.messaging.Footer;
 import org.apache.qpid.proton.amqp.messaging.Header;
 import org.apache.qpid.proton.amqp.messaging.Properties;
 import org.apache.qpid.proton.message.ProtonJMessage;
-import org.apache.qpid.jms.provider.amqp.message.AmqpMessageIdHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -98,8 +98,10 @@ class MessagesTest {
 
     @ParameterizedTest
     @MethodSource("heldBodies")
-    void storesTheBodyAsThePayloadAndRestoresEveryOtherByte(String codec, String contentType, List<Object> body, String payload) {
-        List<Object> sections = new ArrayList<>(List.of(annotation("x-opt-a", 1), type(contentType), property("n", (short) 3)));
+    void storesTheBodyAsThePayloadAndRestoresEveryOtherByte(
+            String codec, String contentType, List<Object> body, String payload) {
+        List<Object> sections =
+                new ArrayList<>(List.of(annotation("x-opt-a", 1), type(contentType), property("n", (short) 3)));
         sections.addAll(body);
         sections.add(new Footer(Map.of(Symbol.valueOf("hash"), 5L)));
         byte[] kept = encode(sections.toArray());
@@ -164,15 +166,34 @@ class MessagesTest {
         for (int attempts : new int[] {0, 1, 300}) {
             header.setDeliveryCount(UnsignedInteger.valueOf(attempts));
             header.setFirstAcquirer(attempts == 0);
-            assertThat(decode(stored(element, "string", attempts, false, NOW)).getHeader()).hasToString(header.toString());
+            assertThat(decode(stored(element, "string", attempts, false, NOW)).getHeader())
+                    .hasToString(header.toString());
         }
     }
 
     @Test
     void showsAllPropertiesAsTextHeaders() {
         Map<String, Object> properties = new HashMap<>(Map.of(
-                "int", -7, "flag", true, "ulong", UnsignedLong.valueOf(-1), "time", new Date(0), "char", 'c', "float", 1.5f,
-                "binary", new Binary(new byte[] {1}), "list", List.of(1), "", "unnamed", "long", "x".repeat(5_000)));
+                "int",
+                -7,
+                "flag",
+                true,
+                "ulong",
+                UnsignedLong.valueOf(-1),
+                "time",
+                new Date(0),
+                "char",
+                'c',
+                "float",
+                1.5f,
+                "binary",
+                new Binary(new byte[] {1}),
+                "list",
+                List.of(1),
+                "",
+                "unnamed",
+                "long",
+                "x".repeat(5_000)));
         properties.put("null", null);
         Properties fields = fields(each -> {
             each.setMessageId("ID:1");
@@ -181,10 +202,32 @@ class MessagesTest {
             each.setReplyTo("replies/eu");
         });
         assertThat(options(fields, new ApplicationProperties(properties)).attachmentHeaders())
-                .containsAllEntriesOf(Map.of("JMSMessageID", "ID:1", "JMSCorrelationID", "c", "JMSType", "order", "JMSReplyTo", "replies_x2F_eu"))
                 .containsAllEntriesOf(Map.of(
-                        "int", "-7", "flag", "true", "ulong", "18446744073709551615", "time", "1970-01-01T00:00:00Z", "char", "c",
-                        "float", "1.5", "binary", "0x01", "long", "x".repeat(5_000)))
+                        "JMSMessageID",
+                        "ID:1",
+                        "JMSCorrelationID",
+                        "c",
+                        "JMSType",
+                        "order",
+                        "JMSReplyTo",
+                        "replies_x2F_eu"))
+                .containsAllEntriesOf(Map.of(
+                        "int",
+                        "-7",
+                        "flag",
+                        "true",
+                        "ulong",
+                        "18446744073709551615",
+                        "time",
+                        "1970-01-01T00:00:00Z",
+                        "char",
+                        "c",
+                        "float",
+                        "1.5",
+                        "binary",
+                        "0x01",
+                        "long",
+                        "x".repeat(5_000)))
                 .hasSize(12);
         assertThat(options(annotation("x-opt-jms-reply-to", (byte) 1), fields).attachmentHeaders())
                 .containsEntry("JMSReplyTo", "topic:replies_x2F_eu");
@@ -194,7 +237,9 @@ class MessagesTest {
 
     @Test
     void idsHaveTheTextOfQpidJmsAndKeepTheirTypeInAReply() {
-        for (Object id : List.of("plain", "ID:a", "ID:AMQP_UUID:x", new UUID(1, 2), UnsignedLong.valueOf(-2), new Binary(new byte[] {-85}))) {
+        for (Object id : List.of(
+                "plain", "ID:a", "ID:AMQP_UUID:x", new UUID(1, 2), UnsignedLong.valueOf(-2), new Binary(new byte[] {-85
+                }))) {
             Map<String, String> headers = options(fields(fields -> {
                         fields.setMessageId(id);
                         fields.setCorrelationId(id);
@@ -223,10 +268,12 @@ class MessagesTest {
             ProtonJMessage message = decode(stored(new Element(payload, options), codec, 2, false, NOW));
             assertThat(((AmqpValue) message.getBody()).getValue()).isEqualTo("1");
             assertThat(message.getApplicationProperties().getValue()).isEqualTo(Map.of("region", "eu"));
-            assertThat(message.getMessageAnnotations().getValue()).isEqualTo(Map.of(Symbol.valueOf("x-opt-jms-reply-to"), (byte) 1));
+            assertThat(message.getMessageAnnotations().getValue())
+                    .isEqualTo(Map.of(Symbol.valueOf("x-opt-jms-reply-to"), (byte) 1));
             assertThat(List.of(message.getMessageId(), message.getGroupId(), message.getReplyTo(), message.isDurable()))
                     .isEqualTo(List.of("ID:ngrid:q:7", "k", "a/b", true));
-            assertThat(new long[] {message.getPriority(), message.getTtl(), message.getDeliveryCount()}).containsExactly(8, 5_000, 2);
+            assertThat(new long[] {message.getPriority(), message.getTtl(), message.getDeliveryCount()})
+                    .containsExactly(8, 5_000, 2);
         });
         for (String codec : List.of("bytes", "kryo", "string", "amqp")) {
             Message message = stored(new Element(new byte[] {-1}, OfferOptions.NONE), codec, 0, false, NOW);
@@ -240,18 +287,24 @@ class MessagesTest {
         assertThat(options(ttl(2_000), expiring(3_000)).timeToLive()).contains(Duration.ofSeconds(2));
         assertThat(options(ttl(0), expiring(-NOW)).timeToLive()).isEmpty();
         assertThat(options(expiring(Long.MAX_VALUE - NOW)).timeToLive()).isEmpty();
-        assertThat(options(annotation("x-opt-delivery-time", NOW + 700)).delay()).hasMillis(700);
-        assertThat(options(annotation("x-opt-delivery-time", new Date(NOW + 700))).delay()).hasMillis(700);
-        assertThat(options(annotation("x-opt-delivery-time", Long.MIN_VALUE)).delay()).isZero();
+        assertThat(options(annotation("x-opt-delivery-time", NOW + 700)).delay())
+                .hasMillis(700);
+        assertThat(options(annotation("x-opt-delivery-time", new Date(NOW + 700)))
+                        .delay())
+                .hasMillis(700);
+        assertThat(options(annotation("x-opt-delivery-time", Long.MIN_VALUE)).delay())
+                .isZero();
         assertThat(options(annotation("x-opt-delivery-delay", 300)).delay()).hasMillis(300);
-        assertThatThrownBy(() -> options(annotation("x-opt-delivery-delay", Duration.ofDays(367).toMillis())))
+        assertThatThrownBy(() -> options(
+                        annotation("x-opt-delivery-delay", Duration.ofDays(367).toMillis())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("366 days");
     }
 
     @Test
     void acceptsButNeverDeliversAMessageWithoutTimeLeft() {
-        for (Element element : List.of(element("amqp", expiring(-5)), element("amqp", ttl(500), annotation("x-opt-delivery-delay", 500)))) {
+        for (Element element : List.of(
+                element("amqp", expiring(-5)), element("amqp", ttl(500), annotation("x-opt-delivery-delay", 500)))) {
             assertThat(element.options().delay()).isZero();
             assertThat(element.options().timeToLive()).contains(Duration.ofMillis(1));
             assertThat(stored(element, "amqp", 0, false, NOW).isExpired()).isTrue();
@@ -261,8 +314,10 @@ class MessagesTest {
     @Test
     void aDeadOrRedrivenElementDoesNotLookExpired() {
         Element element = element("string", ttl(1_000), expiring(1_000), TEXT);
-        assertThat(decode(stored(element, "string", 0, false, NOW + 999)).getExpiryTime()).isEqualTo(NOW + 1_000);
-        for (Message late : List.of(stored(element, "string", 0, true, NOW), stored(element, "string", 0, false, NOW + 1_000))) {
+        assertThat(decode(stored(element, "string", 0, false, NOW + 999)).getExpiryTime())
+                .isEqualTo(NOW + 1_000);
+        for (Message late :
+                List.of(stored(element, "string", 0, true, NOW), stored(element, "string", 0, false, NOW + 1_000))) {
             assertThat(late.isExpired()).isFalse();
             assertThat(decode(late).getExpiryTime()).isZero();
             assertThat(decode(late).getTtl()).isZero();
@@ -273,10 +328,13 @@ class MessagesTest {
 
     @Test
     void everyGroupHasItsOwnOrderingKey() {
-        assertThat(options(fields(fields -> fields.setGroupId(""))).orderingKey()).isEmpty();
+        assertThat(options(fields(fields -> fields.setGroupId(""))).orderingKey())
+                .isEmpty();
         String start = "😀".repeat(128);
         assertThat(Stream.of(start, start + "a", start + "b")
-                        .map(group -> options(fields(fields -> fields.setGroupId(group))).orderingKey().orElseThrow()))
+                        .map(group -> options(fields(fields -> fields.setGroupId(group)))
+                                .orderingKey()
+                                .orElseThrow()))
                 .startsWith(start)
                 .doesNotHaveDuplicates();
     }
@@ -286,11 +344,19 @@ class MessagesTest {
         Properties id = fields(fields -> fields.setMessageId("ID:1"));
         assertThat(options(id).deduplicationKey()).isEmpty();
         assertThat(options(property("_AMQ_DUPL_ID", "")).deduplicationKey()).isEmpty();
-        assertThat(options(property("_AMQ_DUPL_ID", new Binary(new byte[] {1}))).deduplicationKey()).contains("0x01");
-        assertThat(options(new ApplicationProperties(Map.of("_AMQ_DUPL_ID", "a", "NGRID_DEDUP_KEY", "b"))).deduplicationKey()).contains("b");
-        assertThat(Messages.toElement(message(id), "amqp", true, null).options().deduplicationKey()).contains("ID:1");
-        assertThat(Messages.toElement(message(TEXT), "amqp", true, null).options().deduplicationKey()).isEmpty();
-        OfferOptions both = Messages.toElement(message(id, property("_AMQ_DUPL_ID", "a")), "amqp", true, null).options();
+        assertThat(options(property("_AMQ_DUPL_ID", new Binary(new byte[] {1}))).deduplicationKey())
+                .contains("0x01");
+        assertThat(options(new ApplicationProperties(Map.of("_AMQ_DUPL_ID", "a", "NGRID_DEDUP_KEY", "b")))
+                        .deduplicationKey())
+                .contains("b");
+        assertThat(Messages.toElement(message(id), "amqp", true, null).options().deduplicationKey())
+                .contains("ID:1");
+        assertThat(Messages.toElement(message(TEXT), "amqp", true, null)
+                        .options()
+                        .deduplicationKey())
+                .isEmpty();
+        OfferOptions both = Messages.toElement(message(id, property("_AMQ_DUPL_ID", "a")), "amqp", true, null)
+                .options();
         assertThat(both.deduplicationKey()).contains("a");
         assertThat(both.isDuplicateOmitted()).isTrue();
     }

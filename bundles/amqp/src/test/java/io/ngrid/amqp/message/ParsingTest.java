@@ -60,7 +60,9 @@ class ParsingTest {
             })
     void refusesAMalformedMessage(String hex) {
         assertThatThrownBy(() -> Message.parse(HexFormat.of().parseHex(hex)))
-                .isInstanceOfSatisfying(Refusal.class, refusal -> assertThat(refusal.condition()).hasToString("amqp:decode-error"));
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.condition()).hasToString("amqp:decode-error"));
     }
 
     @Test
@@ -68,7 +70,9 @@ class ParsingTest {
         assertThat(read(new AmqpValue(nested(Message.MAX_NESTING))).body()).isEqualTo(nested(Message.MAX_NESTING));
         byte[] descriptors = Arrays.copyOf(new byte[] {0, 0x53, 0x77}, 1_000_000);
         for (byte[] deep : List.of(encode(new AmqpValue(nested(Message.MAX_NESTING + 1))), descriptors)) {
-            assertThatThrownBy(() -> Message.parse(deep)).isInstanceOf(Refusal.class).hasMessageContaining("100 levels");
+            assertThatThrownBy(() -> Message.parse(deep))
+                    .isInstanceOf(Refusal.class)
+                    .hasMessageContaining("100 levels");
             assertThatThrownBy(() -> AmqpMessage.codec().decode(deep).body()).isInstanceOf(CodecException.class);
         }
         byte[] nulls = HexFormat.of().parseHex("005377f0000000057fffffff40");
@@ -77,20 +81,47 @@ class ParsingTest {
 
     @Test
     void acceptsSymbolicDescriptors() {
-        byte[] bytes = HexFormat.of().parseHex("00a310" + HexFormat.of().formatHex("amqp:data:binary".getBytes(UTF_8)) + "a00161");
-        assertThat(Messages.toElement(Message.parse(bytes), "bytes", false, null).payload()).containsExactly('a');
+        byte[] bytes = HexFormat.of()
+                .parseHex("00a310" + HexFormat.of().formatHex("amqp:data:binary".getBytes(UTF_8)) + "a00161");
+        assertThat(Messages.toElement(Message.parse(bytes), "bytes", false, null)
+                        .payload())
+                .containsExactly('a');
         assertThat(AmqpMessage.codec().decode(bytes).text()).contains("a");
     }
 
     @Test
     void theCodecReadsEveryKindOfBody() {
-        List<Object> same = List.of(true, (byte) -1, (short) -2, -3, 70_000, -4L, 1L << 40, 1.5f, 2.5, 'c', "é", new UUID(1, 2), List.of(), Map.of("a", 1));
-        assertThat(read(new AmqpSequence(same.subList(0, 3)), new AmqpSequence(same.subList(3, same.size()))).body()).isEqualTo(same);
-        List<Object> others = List.of(UnsignedByte.valueOf((byte) -1), UnsignedLong.valueOf(3), new Boolean[] {true, true, true}, new String[] {"a"});
-        assertThat(read(new AmqpValue(others)).body()).isEqualTo(List.of((short) 255, BigInteger.valueOf(3), List.of(true, true, true), List.of("a")));
+        List<Object> same = List.of(
+                true,
+                (byte) -1,
+                (short) -2,
+                -3,
+                70_000,
+                -4L,
+                1L << 40,
+                1.5f,
+                2.5,
+                'c',
+                "é",
+                new UUID(1, 2),
+                List.of(),
+                Map.of("a", 1));
+        assertThat(read(new AmqpSequence(same.subList(0, 3)), new AmqpSequence(same.subList(3, same.size())))
+                        .body())
+                .isEqualTo(same);
+        List<Object> others = List.of(
+                UnsignedByte.valueOf((byte) -1),
+                UnsignedLong.valueOf(3),
+                new Boolean[] {true, true, true},
+                new String[] {"a"});
+        assertThat(read(new AmqpValue(others)).body())
+                .isEqualTo(List.of((short) 255, BigInteger.valueOf(3), List.of(true, true, true), List.of("a")));
         assertThat(read(data((byte) 'a'), data((byte) 'b')).text()).contains("ab");
         assertThat(read(data((byte) 0xe9)).text()).isEmpty();
-        assertThat(read(fields(fields -> fields.setContentType(Symbol.valueOf("text/plain;charset=latin1"))), data((byte) 0xe9)).text())
+        assertThat(read(
+                                fields(fields -> fields.setContentType(Symbol.valueOf("text/plain;charset=latin1"))),
+                                data((byte) 0xe9))
+                        .text())
                 .contains("é");
         assertThat(read(new Header()).body()).isNull();
         assertThat(AmqpMessage.ofBytes(new byte[] {1}).body()).isEqualTo(new byte[] {1});
@@ -98,7 +129,10 @@ class ParsingTest {
 
     @Test
     void aDamagedMessageIsRefusedOrDelivered() {
-        List<byte[]> seeds = List.of(new AmqpValue("[1]"), data((byte) 1), new AmqpValue(Map.of("a", List.of(3, new Integer[] {1, 2})))).stream()
+        List<byte[]> seeds = List.of(
+                        new AmqpValue("[1]"), data((byte) 1), new AmqpValue(Map.of("a", List.of(3, new Integer[] {1, 2
+                        }))))
+                .stream()
                 .map(body -> encode(
                         new Header(),
                         Samples.annotation("x-opt-delivery-delay", 5),
@@ -117,21 +151,25 @@ class ParsingTest {
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            accepted += deliver(bytes, List.of("amqp", "string", "json", "bytes").get(i % 4)) ? 1 : 0;
+            accepted +=
+                    deliver(bytes, List.of("amqp", "string", "json", "bytes").get(i % 4)) ? 1 : 0;
         }
         assertThat(accepted).isBetween(500, 9_500);
     }
 
     private static boolean deliver(byte[] bytes, String codec) {
-        Samples.stored(new Messages.Element(bytes, OfferOptions.NONE.withHeader("a", "b")), codec, 0, false, Samples.NOW);
+        Samples.stored(
+                new Messages.Element(bytes, OfferOptions.NONE.withHeader("a", "b")), codec, 0, false, Samples.NOW);
         try {
             var unused = AmqpMessage.codec().decode(bytes).text();
         } catch (CodecException e) {
             assertThat(e).hasMessageContaining("not a valid AMQP message");
         }
         try {
-            Message delivered = Samples.stored(Messages.toElement(Message.parse(bytes), codec, true, "o"), codec, 1, false, Samples.NOW);
-            assertThat(Message.parse(delivered.bytes()).property("JMSRedelivered")).isEqualTo(true);
+            Message delivered = Samples.stored(
+                    Messages.toElement(Message.parse(bytes), codec, true, "o"), codec, 1, false, Samples.NOW);
+            assertThat(Message.parse(delivered.bytes()).property("JMSRedelivered"))
+                    .isEqualTo(true);
             assertThat(delivered.isUntyped()).isFalse();
             return true;
         } catch (Refusal e) {
@@ -140,7 +178,16 @@ class ParsingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "-1.5e+3", "true", " \"é\\u00e9\\n\" ", "[]", "{ }", "[null, {\"a\": [[], {}], \"b\" : false}, 1]\n"})
+    @ValueSource(
+            strings = {
+                "0",
+                "-1.5e+3",
+                "true",
+                " \"é\\u00e9\\n\" ",
+                "[]",
+                "{ }",
+                "[null, {\"a\": [[], {}], \"b\" : false}, 1]\n"
+            })
     void acceptsJson(String text) {
         assertThat(JsonSyntax.firstError(text.getBytes(UTF_8))).isEqualTo(-1);
     }
@@ -148,8 +195,30 @@ class ParsingTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", " null", "01", "1.", "-", "1e", "tru", "\"a", "\"\\x\"", "\"\\u12\"", "\"\n\"", "\"\\", "[1,]", "[,1]", "[1}", "[1 2]", "{\"a\"}",
-                "{\"a\":1,}", "{a:1}", "{\"a\":1,2}", "{} {}", "1,2", "[", "[]]"
+                "",
+                " null",
+                "01",
+                "1.",
+                "-",
+                "1e",
+                "tru",
+                "\"a",
+                "\"\\x\"",
+                "\"\\u12\"",
+                "\"\n\"",
+                "\"\\",
+                "[1,]",
+                "[,1]",
+                "[1}",
+                "[1 2]",
+                "{\"a\"}",
+                "{\"a\":1,}",
+                "{a:1}",
+                "{\"a\":1,2}",
+                "{} {}",
+                "1,2",
+                "[",
+                "[]]"
             })
     void refusesWhatIsNotJson(String text) {
         assertThat(JsonSyntax.firstError(text.getBytes(UTF_8))).isNotNegative();
@@ -157,7 +226,9 @@ class ParsingTest {
 
     @Test
     void limitsTheNestingOfJsonLikeTheCodec() {
-        assertThat(JsonSyntax.firstError(("[".repeat(1_000) + "]".repeat(1_000)).getBytes(UTF_8))).isEqualTo(-1);
-        assertThat(JsonSyntax.firstError(("[".repeat(1_001) + "]".repeat(1_001)).getBytes(UTF_8))).isNotNegative();
+        assertThat(JsonSyntax.firstError(("[".repeat(1_000) + "]".repeat(1_000)).getBytes(UTF_8)))
+                .isEqualTo(-1);
+        assertThat(JsonSyntax.firstError(("[".repeat(1_001) + "]".repeat(1_001)).getBytes(UTF_8)))
+                .isNotNegative();
     }
 }

@@ -49,7 +49,17 @@ public final class Samples {
         Map<String, String> headers = new HashMap<>(options.attachmentHeaders());
         headers.putAll(options.headers());
         Optional<byte[]> attachment = options.attachment();
-        return new Stored("q", 7, element.payload(), attachment, headers, options.orderingKey(), options.priority(), options.timeToLive(), attempts, dead)
+        return new Stored(
+                        "q",
+                        7,
+                        element.payload(),
+                        attachment,
+                        headers,
+                        options.orderingKey(),
+                        options.priority(),
+                        options.timeToLive(),
+                        attempts,
+                        dead)
                 .toMessage(codec, now);
     }
 

@@ -69,7 +69,8 @@ class SharedQueuesTest {
     }
 
     private static <E> DistributedQueue<E> declare(String name, Codec<E> codec) {
-        DistributedQueue<E> queue = cluster.node(1).queue(QueueSettings.of(name, codec.name()).withClasses(codec.registeredClassNames()), codec);
+        DistributedQueue<E> queue = cluster.node(1)
+                .queue(QueueSettings.of(name, codec.name()).withClasses(codec.registeredClassNames()), codec);
         assertThat(queue.size()).isZero();
         return queue;
     }
@@ -89,7 +90,8 @@ class SharedQueuesTest {
         DistributedQueue<Order> orders = declare("orders_x2F_eu", JsonCodecs.of(Order.class));
         Queue address = session.createQueue("orders/eu");
         Queue replies = session.createTemporaryQueue();
-        assertThatThrownBy(() -> producer.send(address, session.createTextMessage("tea"))).hasMessageContaining("not JSON");
+        assertThatThrownBy(() -> producer.send(address, session.createTextMessage("tea")))
+                .hasMessageContaining("not JSON");
         TextMessage request = session.createTextMessage("{\"item\": \"tea\", \"quantity\": 3}");
         request.setJMSReplyTo(replies);
         for (int i = 0; i < 40; i++) {
@@ -100,7 +102,8 @@ class SharedQueuesTest {
         Delivery<Order> order = next(orders);
         assertThat(order.element()).isEqualTo(new Order("tea", 3));
         assertThat(order.headers()).containsEntry("p39", "39");
-        OfferOptions answer = OfferOptions.NONE.withHeader("JMSCorrelationID", Objects.requireNonNull(order.headers().get("JMSMessageID")));
+        OfferOptions answer = OfferOptions.NONE.withHeader(
+                "JMSCorrelationID", Objects.requireNonNull(order.headers().get("JMSMessageID")));
         order.ackWith(cluster.node(1)
                 .queue(Objects.requireNonNull(order.headers().get("JMSReplyTo")), AmqpMessage.codec())
                 .offering(AmqpMessage.ofText("done"), answer));
@@ -148,7 +151,10 @@ class SharedQueuesTest {
         assertThat(created.remove().body()).isInstanceOf(byte[].class);
         created.add(first);
         MapMessage passedOn = (MapMessage) receive("created");
-        assertThat(List.of(passedOn.getObject("quantity"), passedOn.getObjectProperty("account"), passedOn.getJMSMessageID()))
+        assertThat(List.of(
+                        passedOn.getObject("quantity"),
+                        passedOn.getObjectProperty("account"),
+                        passedOn.getJMSMessageID()))
                 .isEqualTo(List.of(3, 5L, map.getJMSMessageID()));
     }
 
@@ -158,7 +164,8 @@ class SharedQueuesTest {
         for (String text : List.of("redriven", "dead")) {
             // As if sent in 1970: the expiry time has passed, but the cluster grants an hour.
             Message message = Samples.message(
-                    Samples.fields(fields -> fields.setAbsoluteExpiryTime(Date.from(Instant.ofEpochSecond(3_600)))), new AmqpValue(text));
+                    Samples.fields(fields -> fields.setAbsoluteExpiryTime(Date.from(Instant.ofEpochSecond(3_600)))),
+                    new AmqpValue(text));
             Messages.Element element = Messages.toElement(message, "string", false, null, 0);
             queue.offer(text, element.options());
             next(queue).reject("failed");

@@ -35,8 +35,26 @@ class SelectorTest {
                 fields.setGroupSequence(UnsignedInteger.valueOf(2));
             }),
             new ApplicationProperties(Map.of(
-                    "color", "red", "n", 5, "b", (byte) 5, "s", (short) 5, "u", UnsignedLong.valueOf(5), "f", 1.5f, "yes", true,
-                    "digits", "5", "a-b", "it's 5%_€😀", "min", Long.MIN_VALUE)));
+                    "color",
+                    "red",
+                    "n",
+                    5,
+                    "b",
+                    (byte) 5,
+                    "s",
+                    (short) 5,
+                    "u",
+                    UnsignedLong.valueOf(5),
+                    "f",
+                    1.5f,
+                    "yes",
+                    true,
+                    "digits",
+                    "5",
+                    "a-b",
+                    "it's 5%_€😀",
+                    "min",
+                    Long.MIN_VALUE)));
 
     private static boolean matches(String selector) {
         return Selector.parse(selector).matches(MESSAGE);
@@ -69,7 +87,17 @@ class SelectorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"color = 'RED'", "digits = 5", "digits > 4", "yes = 'true'", "color LIKE 'r.d'", "color LIKE '%e'", "color LIKE 'red_'", "missing = 1 AND FALSE"})
+    @ValueSource(
+            strings = {
+                "color = 'RED'",
+                "digits = 5",
+                "digits > 4",
+                "yes = 'true'",
+                "color LIKE 'r.d'",
+                "color LIKE '%e'",
+                "color LIKE 'red_'",
+                "missing = 1 AND FALSE"
+            })
     void isFalse(String selector) {
         assertThat(matches(selector)).isFalse();
         assertThat(matches("NOT (" + selector + ")")).isTrue();
@@ -78,8 +106,16 @@ class SelectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "missing", "missing <> 'a'", "missing = other", "missing NOT LIKE 'a'", "missing NOT IN ('a')", "missing = 1 OR FALSE", "n / 0 > 1",
-                "n % 0 = 0", "color + 1 = 2", "color + color = 'redred'"
+                "missing",
+                "missing <> 'a'",
+                "missing = other",
+                "missing NOT LIKE 'a'",
+                "missing NOT IN ('a')",
+                "missing = 1 OR FALSE",
+                "n / 0 > 1",
+                "n % 0 = 0",
+                "color + 1 = 2",
+                "color + color = 'redred'"
             })
     void isUnknown(String selector) {
         assertThat(matches(selector)).isFalse();
@@ -89,19 +125,42 @@ class SelectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "n =", "n == 5", "'open", "n # 1", "5", "(yes", "yes)", "NOT", "n > 'a'", "color LIKE color", "color LIKE 'a' ESCAPE 'ab'",
-                "color LIKE 'a!' ESCAPE '!'", "n = NULL", "n = 0xFFFFFFFFFFFFFFFFF", "XPATH '/a'", "((n BETWEEN 1 AND 2) + 1) BETWEEN 1 AND 2"
+                "n =",
+                "n == 5",
+                "'open",
+                "n # 1",
+                "5",
+                "(yes",
+                "yes)",
+                "NOT",
+                "n > 'a'",
+                "color LIKE color",
+                "color LIKE 'a' ESCAPE 'ab'",
+                "color LIKE 'a!' ESCAPE '!'",
+                "n = NULL",
+                "n = 0xFFFFFFFFFFFFFFFFF",
+                "XPATH '/a'",
+                "((n BETWEEN 1 AND 2) + 1) BETWEEN 1 AND 2"
             })
     void isRefused(String selector) {
         assertThatThrownBy(() -> Selector.parse(selector))
-                .isInstanceOfSatisfying(Refusal.class, refusal -> assertThat(refusal.condition()).hasToString("amqp:invalid-field"));
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.condition()).hasToString("amqp:invalid-field"));
     }
 
     @Test
     void theHeadersOfAnElementAlsoCompareAsNumbersAndBooleans() {
-        Message element = Samples.offered(OfferOptions.NONE.withHeader("amount", "150").withHeader("rush", "true").withHeader("rate", "0.5"));
-        assertThat(Selector.parse("amount > 100 AND amount = '150' AND amount * rate = 75 AND rush AND rush = TRUE").matches(element)).isTrue();
-        assertThat(Selector.parse("amount > 200 OR rush > 0 OR amount = '150.0'").matches(element)).isFalse();
+        Message element = Samples.offered(OfferOptions.NONE
+                .withHeader("amount", "150")
+                .withHeader("rush", "true")
+                .withHeader("rate", "0.5"));
+        assertThat(Selector.parse("amount > 100 AND amount = '150' AND amount * rate = 75 AND rush AND rush = TRUE")
+                        .matches(element))
+                .isTrue();
+        assertThat(Selector.parse("amount > 200 OR rush > 0 OR amount = '150.0'")
+                        .matches(element))
+                .isFalse();
     }
 
     @Test
@@ -110,7 +169,8 @@ class SelectorTest {
         String longest = "color = 'red'" + " ".repeat(Selector.MAX_LENGTH - 13);
         for (String text : List.of("", longest)) {
             Selector original = Selector.parse(text).excluding("it's me");
-            Selector selector = Selector.parse(HeaderFilter.selector(original.text()).selector().orElseThrow());
+            Selector selector = Selector.parse(
+                    HeaderFilter.selector(original.text()).selector().orElseThrow());
             assertThat(selector).isEqualTo(original);
             assertThat(selector.isAll()).isFalse();
             assertThat(selector.matches(Samples.sentBy("it's me", MESSAGE))).isFalse();
@@ -130,13 +190,16 @@ class SelectorTest {
                         "NOT ".repeat(33) + "yes", "32 levels",
                         "- ".repeat(400) + "n = 5", "400 operators",
                         "yes" + " ".repeat(3_998), "4000 characters")
-                .forEach((text, limit) -> assertThatThrownBy(() -> Selector.parse(text)).isInstanceOf(Refusal.class).hasMessageContaining(limit));
+                .forEach((text, limit) -> assertThatThrownBy(() -> Selector.parse(text))
+                        .isInstanceOf(Refusal.class)
+                        .hasMessageContaining(limit));
     }
 
     @Test
     void boundsTheWorkOfLike() {
         Message large = message(new ApplicationProperties(Map.of("text", "a".repeat(100_000))));
-        assertThat(Selector.parse("text NOT LIKE '" + "%a".repeat(1_000) + "b'").matches(large)).isTrue();
+        assertThat(Selector.parse("text NOT LIKE '" + "%a".repeat(1_000) + "b'").matches(large))
+                .isTrue();
         Selector beyondTheLimit = Selector.parse("text NOT LIKE '%" + "a".repeat(1_000) + "b'");
         assertThat(beyondTheLimit.isCostly()).isTrue();
         assertThat(beyondTheLimit.matches(large)).isFalse();
@@ -145,12 +208,41 @@ class SelectorTest {
     @Test
     void anyTextIsRefusedOrEvaluated() {
         List<String> words = List.of(
-                "n", "color", "yes", "missing", "1", "0", "'r%'", "NULL", "TRUE", "99999999999999999999", "(", ")", "NOT", "AND", "OR", "=", "<>", ">",
-                "+", "-", "/", "%", "LIKE", "IS", "BETWEEN", "IN ('a')", "ESCAPE", "\\u", "'");
+                "n",
+                "color",
+                "yes",
+                "missing",
+                "1",
+                "0",
+                "'r%'",
+                "NULL",
+                "TRUE",
+                "99999999999999999999",
+                "(",
+                ")",
+                "NOT",
+                "AND",
+                "OR",
+                "=",
+                "<>",
+                ">",
+                "+",
+                "-",
+                "/",
+                "%",
+                "LIKE",
+                "IS",
+                "BETWEEN",
+                "IN ('a')",
+                "ESCAPE",
+                "\\u",
+                "'");
         Random random = new Random(1);
         int evaluated = 0;
         for (int i = 0; i < 5_000; i++) {
-            String text = random.ints(1 + random.nextInt(6), 0, words.size()).mapToObj(words::get).collect(Collectors.joining(" "));
+            String text = random.ints(1 + random.nextInt(6), 0, words.size())
+                    .mapToObj(words::get)
+                    .collect(Collectors.joining(" "));
             try {
                 matches(text);
                 evaluated++;

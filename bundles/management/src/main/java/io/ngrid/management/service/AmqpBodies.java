@@ -23,7 +23,11 @@ final class AmqpBodies {
             Object body = message.body();
             if (body instanceof byte[] bytes) {
                 if (message.contentType().equals(Optional.of(JAVA_OBJECT))) {
-                    return content(element, Content.Format.HEX, hex(bytes), "The body is a Java object, which is never deserialized.");
+                    return content(
+                            element,
+                            Content.Format.HEX,
+                            hex(bytes),
+                            "The body is a Java object, which is never deserialized.");
                 }
                 return message.text()
                         .map(text -> content(element, Content.Format.TEXT, text, ""))
