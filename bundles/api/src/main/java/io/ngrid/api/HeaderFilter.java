@@ -208,7 +208,9 @@ public final class HeaderFilter {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof HeaderFilter that && allowed.equals(that.allowed) && Objects.equals(selector, that.selector);
+        return other instanceof HeaderFilter that
+                && allowed.equals(that.allowed)
+                && Objects.equals(selector, that.selector);
     }
 
     @Override

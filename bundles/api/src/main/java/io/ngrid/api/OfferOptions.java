@@ -61,7 +61,10 @@ public final class OfferOptions {
     /** The options that gateways for other protocols use. */
     @SuppressWarnings("ArrayRecordComponent") // The array is private, and the record is never compared.
     private record Extras(
-            byte @Nullable [] attachment, Map<String, String> headers, boolean duplicateOmitted, Set<String> unmatched) {
+            byte @Nullable [] attachment,
+            Map<String, String> headers,
+            boolean duplicateOmitted,
+            Set<String> unmatched) {
         static final Extras NONE = new Extras(null, Map.of(), false, Set.of());
     }
 
@@ -89,7 +92,8 @@ public final class OfferOptions {
      * @return the changed options
      */
     public OfferOptions withDeduplicationKey(String key) {
-        return new OfferOptions(Objects.requireNonNull(key, "key"), orderingKey, headers, delay, priority, timeToLive, extras);
+        return new OfferOptions(
+                Objects.requireNonNull(key, "key"), orderingKey, headers, delay, priority, timeToLive, extras);
     }
 
     /**
@@ -214,7 +218,8 @@ public final class OfferOptions {
      * @since 1.5
      */
     public OfferOptions withUnmatchedSelectors(Collection<String> selectors) {
-        return with(new Extras(extras.attachment(), extras.headers(), extras.duplicateOmitted(), Set.copyOf(selectors)));
+        return with(
+                new Extras(extras.attachment(), extras.headers(), extras.duplicateOmitted(), Set.copyOf(selectors)));
     }
 
     private OfferOptions with(Extras changed) {

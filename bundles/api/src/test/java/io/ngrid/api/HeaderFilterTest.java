@@ -86,7 +86,8 @@ class HeaderFilterTest {
 
     @Test
     void selectorKeepsAnyTextInItsTextForm() {
-        for (String text : new String[] {" a, b='c' | \"d\" \\ ) ", "all", "\n", "x".repeat(HeaderFilter.MAX_SELECTOR)}) {
+        for (String text :
+                new String[] {" a, b='c' | \"d\" \\ ) ", "all", "\n", "x".repeat(HeaderFilter.MAX_SELECTOR)}) {
             HeaderFilter filter = HeaderFilter.selector(text);
 
             assertThat(HeaderFilter.parse(" " + filter + " ")).isEqualTo(filter).isNotEqualTo(HeaderFilter.ALL);

@@ -75,7 +75,8 @@ enum CallPolicy {
         TRANSFER.assign(queue, "drainTo(Collection) drainTo(Collection,int)");
         ON_PROXY.assign(queue, "consume(ConsumerSettings,QueueListener)");
         TIMED.assign(queue, "offer(Object,OfferOptions,Duration)");
-        TIMED_WITH_LEASE.assign(queue, "receiveAsync(int,Duration,Duration) receiveAsync(int,Duration,Duration,CompletionStage)");
+        TIMED_WITH_LEASE.assign(
+                queue, "receiveAsync(int,Duration,Duration) receiveAsync(int,Duration,Duration,CompletionStage)");
         RETRY.assign(queue, """
                 offerAll(List,Function) receiveChosenAsync(List,Duration)
                 receiveFollowingAsync(Collection,int,Duration)""");
@@ -152,7 +153,9 @@ enum CallPolicy {
 
     /** Returns the index of the duration or time unit. Requires {@link #hasTimeoutParameter}. */
     int timeoutIndex(Method method) {
-        return this == TIMED_WITH_LEASE ? List.of(method.getParameterTypes()).indexOf(Duration.class) : method.getParameterCount() - 1;
+        return this == TIMED_WITH_LEASE
+                ? List.of(method.getParameterTypes()).indexOf(Duration.class)
+                : method.getParameterCount() - 1;
     }
 
     /** Assigns this policy to the methods with the given signatures, which are separated by whitespace. */

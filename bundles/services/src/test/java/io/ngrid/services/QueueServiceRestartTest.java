@@ -73,7 +73,9 @@ class QueueServiceRestartTest {
         byte[] attachment = {1, 2};
         queue.offer("a", OfferOptions.NONE.withOrderingKey("k").withAttachment(attachment, Map.of("h", "v")));
         fixture.replaceNode();
-        Delivery<String> delivery = queue.receiveAsync(1, Timeouts.HANG, LEASE, new CompletableFuture<>()).get().get(0);
+        Delivery<String> delivery = queue.receiveAsync(1, Timeouts.HANG, LEASE, new CompletableFuture<>())
+                .get()
+                .get(0);
         assertThat(delivery.attachment()).contains(attachment);
         assertThat(delivery.headers()).isEqualTo(Map.of("h", "v"));
 

@@ -191,12 +191,15 @@ class NodeHandle implements NGridNode {
 
     @Override
     public Optional<QueueSettings> queueSettings(String name) {
-        return Optional.ofNullable(parts.engine.state()).map(state -> state.queue(name)).map(QueueState::settings);
+        return Optional.ofNullable(parts.engine.state())
+                .map(state -> state.queue(name))
+                .map(QueueState::settings);
     }
 
     @Override
     public void catchUp() {
-        long index = ClusterCalls.read(parts.client, new Query.QueueSize(""), parts.timeoutNanos).index();
+        long index = ClusterCalls.read(parts.client, new Query.QueueSize(""), parts.timeoutNanos)
+                .index();
         parts.engine.stateWatch().awaitApplied(parts.engine::state, index, parts.timeoutNanos);
     }
 

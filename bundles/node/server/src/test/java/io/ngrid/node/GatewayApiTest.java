@@ -144,7 +144,8 @@ class GatewayApiTest {
     @Test
     void asynchronousStepsKeepTheirOrderAndReportFailures() throws InterruptedException {
         DistributedQueue<String> queue = queue("steps");
-        List<String> elements = IntStream.range(0, 200).mapToObj(String::valueOf).toList();
+        List<String> elements =
+                IntStream.range(0, 200).mapToObj(String::valueOf).toList();
 
         List<CompletableFuture<AtomicResult>> steps = elements.stream()
                 .map(element -> node.atomicallyAsync(List.of(queue.offering(element))))
@@ -173,7 +174,10 @@ class GatewayApiTest {
             assertThat(all).containsExactly("red", "blue", "unknown");
         }
         other.catchUp();
-        assertThat(other.queueSettings("selected.red").orElseThrow().deliveries().filter())
+        assertThat(other.queueSettings("selected.red")
+                        .orElseThrow()
+                        .deliveries()
+                        .filter())
                 .isEqualTo(HeaderFilter.selector(red));
         assertThat(other.queueSettings(Names.ofTopic("selected"))).isPresent();
         assertThat(other.queueSettings("absent")).isEmpty();

@@ -55,8 +55,10 @@ class OptionsBelowTheirLevelTest {
             Duration hour = Duration.ofHours(1);
             queue.offer("plain", OfferOptions.NONE.withPriority(OfferOptions.DEFAULT_PRIORITY));
             Delivery<String> delivery = queue.receive(Duration.ZERO, hour).orElseThrow();
-            for (OfferOptions options :
-                    List.of(OfferOptions.NONE.withPriority(5), OfferOptions.NONE.withTimeToLive(hour), OfferOptions.NONE.withAttachment(new byte[0], Map.of()))) {
+            for (OfferOptions options : List.of(
+                    OfferOptions.NONE.withPriority(5),
+                    OfferOptions.NONE.withTimeToLive(hour),
+                    OfferOptions.NONE.withAttachment(new byte[0], Map.of()))) {
                 assertLacks("priorities", () -> queue.offer("a", options));
                 assertLacks("priorities", () -> queue.offerAsync("a", options).join());
                 assertLacks("priorities", () -> node.atomically(queue.offering("a", options)));
@@ -65,7 +67,8 @@ class OptionsBelowTheirLevelTest {
                         () -> node.atomically(new OperationId("p", 1), List.of(queue.offering("a", options))));
                 assertLacks("priorities", () -> delivery.ackWith(queue.offering("a", options)));
             }
-            AtomicPart omitted = queue.offering("a", OfferOptions.NONE.withDeduplicationKey("k").withDuplicateOmitted());
+            AtomicPart omitted = queue.offering(
+                    "a", OfferOptions.NONE.withDeduplicationKey("k").withDuplicateOmitted());
             assertLacks("priorities", () -> node.atomically(omitted));
             assertThatThrownBy(node.atomicallyAsync(List.of(omitted))::join)
                     .hasCauseInstanceOf(NotExecutedException.class)

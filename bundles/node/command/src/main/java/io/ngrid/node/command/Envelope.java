@@ -28,7 +28,8 @@ public record Envelope(
         @Nullable Slice attachment,
         int payloadOffset) {
     /** The envelope of a body that is not wrapped. */
-    public static final Envelope NONE = new Envelope(null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, null, 0);
+    public static final Envelope NONE =
+            new Envelope(null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, null, 0);
 
     /** Random bytes, except that the first cannot start UTF-8 text. */
     private static final byte[] MAGIC = HexFormat.of().parseHex("f84e9c1d6b27e3a5508fd2c47a39b60e");
@@ -59,7 +60,12 @@ public record Envelope(
     }
 
     private static byte[] wrap(
-            byte[] payload, @Nullable String orderingKey, Map<String, String> headers, int priority, long ttlNanos, byte @Nullable [] attachment) {
+            byte[] payload,
+            @Nullable String orderingKey,
+            Map<String, String> headers,
+            int priority,
+            long ttlNanos,
+            byte @Nullable [] attachment) {
         int flags = (orderingKey == null ? 0 : HAS_KEY)
                 | (priority == OfferOptions.DEFAULT_PRIORITY ? 0 : HAS_PRIORITY)
                 | (ttlNanos == 0 ? 0 : HAS_TTL)

@@ -13,7 +13,10 @@ public sealed interface Query {
 
     /** Whether the answer contains ages or remaining times, and so depends on when it is evaluated. */
     default boolean isTimeDependent() {
-        return this instanceof Deliveries || this instanceof DeadLetters || this instanceof Listing || this instanceof Chosen;
+        return this instanceof Deliveries
+                || this instanceof DeadLetters
+                || this instanceof Listing
+                || this instanceof Chosen;
     }
 
     /** A read of one queue. */

@@ -120,7 +120,13 @@ public final class Samples {
     }
 
     private Action offerWith() {
-        return new QueueAction.OfferWith(text(), Slice.of(bytes()), random.nextBoolean() ? uuid() : null, number(), random.nextBoolean(), new LinkedHashSet<>(list(this::uuid)));
+        return new QueueAction.OfferWith(
+                text(),
+                Slice.of(bytes()),
+                random.nextBoolean() ? uuid() : null,
+                number(),
+                random.nextBoolean(),
+                new LinkedHashSet<>(list(this::uuid)));
     }
 
     private Action putWithExpiry() {

@@ -190,7 +190,8 @@ class ClusterLoaderTest {
     @Test
     void attachmentsAndSelectorsSurviveImportBackupAndExport() throws IOException {
         String filter = "'filter':'selector( a IN (1, 2) AND b = \\'\\\\\\n )'";
-        String element = "{'queue':'t.s','element':'a','headers':{'h':'" + "x".repeat(5_000) + "'},'attachment':'AQID'}";
+        String element =
+                "{'queue':'t.s','element':'a','headers':{'h':'" + "x".repeat(5_000) + "'},'attachment':'AQID'}";
         String lines = TOPIC + "{'queue':'t.s','codec':'string','topic':'t'," + filter + "}\n" + element + "\n";
 
         Path backup = backupOf(lines);

@@ -62,7 +62,10 @@ final class CompositeExecution implements CompositeAction.Handler {
         failure = failure != null
                 ? failure
                 : firstFailure(
-                        steps, step -> step instanceof QueueAction.OfferWith offer && !offer.duplicateOmitted() && execution.isDuplicate(offer));
+                        steps,
+                        step -> step instanceof QueueAction.OfferWith offer
+                                && !offer.duplicateOmitted()
+                                && execution.isDuplicate(offer));
         failure = failure != null
                 ? failure
                 : firstFailure(

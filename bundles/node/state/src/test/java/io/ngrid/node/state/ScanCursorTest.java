@@ -92,7 +92,9 @@ class ScanCursorTest {
             assertThat(found).isEqualTo(ready.stream().filter(found::contains).toList());
             assertThat(found).noneMatch(stillSkipped::contains);
             assertThat(ready).allMatch(sequence -> everSkipped.contains(sequence) || found.contains(sequence));
-            skipped = found.stream().filter(sequence -> sequence % 3 != 0 || sequence < tail - 30).toList();
+            skipped = found.stream()
+                    .filter(sequence -> sequence % 3 != 0 || sequence < tail - 30)
+                    .toList();
             everSkipped.addAll(skipped);
             stillSkipped.addAll(skipped);
         }

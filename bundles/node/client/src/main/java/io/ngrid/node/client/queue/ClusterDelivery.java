@@ -82,7 +82,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
 
     @Override
     public Delivery<E> withoutContent() {
-        Envelope rest = new Envelope(envelope.orderingKey(), Map.of(), envelope.priority(), envelope.ttlNanos(), null, 0);
+        Envelope rest =
+                new Envelope(envelope.orderingKey(), Map.of(), envelope.priority(), envelope.ttlNanos(), null, 0);
         return new ClusterDelivery<>(client, timeoutNanos, id, attempt, null, rest, handling, lease);
     }
 

@@ -147,7 +147,10 @@ final class ClusterScan<E> implements QueueScan<E> {
                             new Query.Chosen(queue, created, candidates), FeatureLevel.CHOSEN_RECEIVES, "scans")
                     .whenComplete((result, error) -> {
                         if (error != null) {
-                            fail(error instanceof CompletionException && error.getCause() != null ? error.getCause() : error);
+                            fail(
+                                    error instanceof CompletionException && error.getCause() != null
+                                            ? error.getCause()
+                                            : error);
                         } else {
                             watch.schedule(0, () -> onRead(result));
                         }

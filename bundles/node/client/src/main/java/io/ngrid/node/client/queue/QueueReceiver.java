@@ -98,7 +98,8 @@ final class QueueReceiver<E> {
         }
     }
 
-    CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease, @Nullable CompletionStage<?> stop) {
+    CompletableFuture<List<Delivery<E>>> receiveAsync(
+            int max, Duration wait, Duration lease, @Nullable CompletionStage<?> stop) {
         checkCount("max", max);
         AsyncReceive<E> receive = new AsyncReceive<>(
                 this,

@@ -251,7 +251,8 @@ public final class JsonLinesReader {
                 ? OfferOptions.NONE.withOrderingKey(line.text("orderingKey"))
                 : OfferOptions.NONE;
         if (line.has("attachment")) { // a body does not record which of its headers describe the attachment
-            options = options.withAttachment(Base64.getDecoder().decode(line.text("attachment")), line.texts("headers"));
+            options =
+                    options.withAttachment(Base64.getDecoder().decode(line.text("attachment")), line.texts("headers"));
         } else {
             for (Map.Entry<String, String> header : line.texts("headers").entrySet()) {
                 options = options.withHeader(header.getKey(), header.getValue());
