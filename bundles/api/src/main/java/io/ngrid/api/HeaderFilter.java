@@ -1,5 +1,8 @@
 package io.ngrid.api;
 
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,10 +49,24 @@ public final class HeaderFilter {
 
     private final SortedMap<String, SortedSet<String>> allowed;
     private final @Nullable String selector;
+    private final @Nullable UUID selectorDigest;
 
     private HeaderFilter(SortedMap<String, SortedSet<String>> allowed, @Nullable String selector) {
         this.allowed = allowed;
         this.selector = selector;
+        this.selectorDigest = selector == null ? null : digest(selector);
+    }
+
+    private static UUID digest(String text) {
+        ByteBuffer units = ByteBuffer.allocate(2 * text.length());
+        units.asCharBuffer().put(text);
+        try {
+            ByteBuffer hash =
+                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(units.array()));
+            return new UUID(hash.getLong(), hash.getLong());
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK provides SHA-256", e);
+        }
     }
 
     /**
@@ -76,6 +94,15 @@ public final class HeaderFilter {
      */
     public Optional<String> selector() {
         return Optional.ofNullable(selector);
+    }
+
+    /**
+     * Returns the digest by which the cluster compares selectors: the first 128 bits of the SHA-256 of the text's UTF-16 code units.
+     *
+     * @return the digest; empty if this filter is not a selector
+     */
+    public Optional<UUID> selectorDigest() {
+        return Optional.ofNullable(selectorDigest);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
-import io.ngrid.node.command.Digests;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;

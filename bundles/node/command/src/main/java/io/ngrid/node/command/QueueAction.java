@@ -3,6 +3,7 @@ package io.ngrid.node.command;
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.spi.FeatureLevel;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -184,7 +185,7 @@ public sealed interface QueueAction extends Action {
      * @param dedupKey the digest of its deduplication key, if any [Q26]
      * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
      * @param duplicateOmitted whether an atomic step continues without this offer if it is a duplicate [Q43]
-     * @param unmatched the {@linkplain Digests digests} of the selectors whose subscriptions a publication skips [Q43]
+     * @param unmatched the digests of the selectors whose subscriptions a publication skips [Q43]
      */
     record OfferWith(
             String queue,
@@ -202,7 +203,7 @@ public sealed interface QueueAction extends Action {
         private static final long DIGEST_BYTES = 16;
 
         public OfferWith(String queue, Slice element, @Nullable UUID dedupKey, long delayNanos) {
-            this(queue, element, dedupKey, delayNanos, false, Set.of());
+            this(queue, element, dedupKey, delayNanos, false, Collections.emptySet());
         }
 
         public OfferWith(String queue, byte[] body, @Nullable UUID dedupKey, long delayNanos) {
@@ -218,7 +219,7 @@ public sealed interface QueueAction extends Action {
             }
             UUID key = (flags & HAS_KEY) == 0 ? null : in.uuid();
             long delayNanos = in.varint();
-            Set<UUID> unmatched = Set.of();
+            Set<UUID> unmatched = Collections.emptySet();
             if ((flags & HAS_UNMATCHED) != 0) {
                 unmatched = new LinkedHashSet<>(in.list(in.varint(), ByteReader::uuid));
                 if (unmatched.isEmpty()) {

@@ -10,6 +10,7 @@ import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +99,8 @@ public final class FanOut {
         Map<String, String> headers = publication instanceof QueueAction.OfferWith offer
                 ? Envelope.of(offer.element()).headers()
                 : Envelope.NONE.headers();
-        Set<UUID> unmatched = publication instanceof QueueAction.OfferWith offer ? offer.unmatched() : Set.of();
+        Set<UUID> unmatched =
+                publication instanceof QueueAction.OfferWith offer ? offer.unmatched() : Collections.emptySet();
         List<QueueState> matching = new ArrayList<>(subscriptions);
         matching.removeIf(subscription -> !Publications.matches(subscription, headers, unmatched));
         return matching;

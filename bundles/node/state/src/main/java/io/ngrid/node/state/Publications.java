@@ -3,7 +3,6 @@ package io.ngrid.node.state;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
-import io.ngrid.node.command.Digests;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.QueueAction;
@@ -11,6 +10,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.queue.QueueState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,8 +40,8 @@ public final class Publications {
         if (filter == null) {
             return true;
         }
-        String selector = unmatched.isEmpty() ? null : filter.selector().orElse(null);
-        return selector == null ? filter.matches(headers) : !unmatched.contains(Digests.ofSelector(selector));
+        UUID selector = filter.selectorDigest().orElse(null);
+        return selector == null ? filter.matches(headers) : !unmatched.contains(selector);
     }
 
     /** Publishes a valid offer that is no duplicate. */
@@ -69,7 +69,7 @@ public final class Publications {
     Result publish(QueueState topic, PackedBodies elements, long delay) {
         Result rejection = copy(
                 topic,
-                subscription -> matches(subscription, Envelope.NONE.headers(), Set.of()),
+                subscription -> matches(subscription, Envelope.NONE.headers(), Collections.emptySet()),
                 elements.count(),
                 elements.bytes(),
                 delay,

@@ -1,4 +1,4 @@
-package io.ngrid.node.command;
+package io.ngrid.node.client;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -9,14 +9,14 @@ import java.util.UUID;
 import java.util.WeakHashMap;
 
 /** The digests by which actions refer to deduplication keys and selectors. They are stored, so they must not change. */
-public final class Digests {
+final class Digests {
     /** Every publication needs the digests of the same few selectors, which can be long. */
     private static final Map<String, UUID> SELECTORS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private Digests() {}
 
     /** The first 128 bits of the SHA-256 of the text's UTF-16 code units, which represent any string. */
-    public static UUID of(String text) {
+    static UUID of(String text) {
         ByteBuffer units = ByteBuffer.allocate(2 * text.length());
         units.asCharBuffer().put(text);
         try {
@@ -28,8 +28,8 @@ public final class Digests {
         }
     }
 
-    /** The same as {@link #of}, for a text that is used repeatedly. */
-    public static UUID ofSelector(String text) {
+    /** The same as {@link io.ngrid.api.HeaderFilter#selectorDigest}, for any text. */
+    static UUID ofSelector(String text) {
         return SELECTORS.computeIfAbsent(text, Digests::of);
     }
 }
