@@ -50,11 +50,11 @@ export const facts = (rows) =>
     rows.map(([name, value]) => [h("dt", null, name), h("dd", null, value)]),
   );
 
-/** @type {(rows: [name: string, value: Child, detail: Child][]) => Child} */
-export const figures = (rows) =>
+/** @type {(rows: [name: string, value: Child, detail: Child][], key?: string) => Child} */
+export const figures = (rows, key = "figures") =>
   h(
     "dl.card.figures",
-    { key: "figures" },
+    { key },
     rows.map(([name, value, detail]) =>
       h("div", null, h("dt", null, name), h("dd.value", null, value), h("dd.sub", null, detail)),
     ),

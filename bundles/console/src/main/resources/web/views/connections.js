@@ -86,18 +86,25 @@ function summary(gateway) {
   const warning = (value, text) => toned(value > 0 ? "warn" : undefined, `${count(value)} ${text}`);
   return [
     gateway.problem && notice("bad", gateway.problem),
-    figures([
+    figures(
       [
-        `${gateway.protocol.toUpperCase()} connections`,
-        count(gateway.connections),
-        gateway.endpoint && `${gateway.endpoint}${gateway.tls ? " with TLS" : ""}`,
+        [
+          `${gateway.protocol.toUpperCase()} connections`,
+          count(gateway.connections),
+          gateway.endpoint && `${gateway.endpoint}${gateway.tls ? " with TLS" : ""}`,
+        ],
+        [
+          "Refused",
+          count(gateway.connectionsRefused + gateway.loginsFailed),
+          `${count(gateway.loginsFailed)} at login`,
+        ],
+        ["Producers", count(gateway.producers), warning(gateway.blockedProducers, "blocked")],
+        ["Messages in", count(gateway.messagesIn), `${count(gateway.messagesRejected)} rejected`],
+        ["Consumers", count(gateway.consumers), `${count(gateway.messagesOut)} messages out`],
+        ["Commits", count(gateway.commits), `${count(gateway.rollbacks)} rolled back`],
       ],
-      ["Refused", count(gateway.connectionsRefused + gateway.loginsFailed), `${count(gateway.loginsFailed)} at login`],
-      ["Producers", count(gateway.producers), warning(gateway.blockedProducers, "blocked")],
-      ["Messages in", count(gateway.messagesIn), `${count(gateway.messagesRejected)} rejected`],
-      ["Consumers", count(gateway.consumers), `${count(gateway.messagesOut)} messages out`],
-      ["Commits", count(gateway.commits), `${count(gateway.rollbacks)} rolled back`],
-    ]),
+      gateway.protocol,
+    ),
   ];
 }
 
