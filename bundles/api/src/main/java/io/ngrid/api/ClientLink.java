@@ -172,7 +172,7 @@ public final class ClientLink {
     }
 
     /**
-     * Returns why a producer's messages have to wait, such as {@code queue orders is full}.
+     * Returns why the link's messages have to wait, such as {@code queue orders is full}.
      *
      * @return the reason; empty if the link is not blocked
      */

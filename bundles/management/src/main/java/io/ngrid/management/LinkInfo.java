@@ -10,7 +10,7 @@ package io.ngrid.management;
  * @param selector the condition that messages must meet, or empty
  * @param credit how many more messages the sending side may send
  * @param unsettled the messages that have no outcome yet
- * @param blocked why a producer's messages have to wait, or empty
+ * @param blocked why its messages have to wait, or empty
  * @since 1.5
  */
 public record LinkInfo(

@@ -88,7 +88,7 @@ record ConnectionService(String node, Gateways gateways, Audit audit) implements
                 counts.of(ClientLink.Role.PRODUCER),
                 counts.of(ClientLink.Role.CONSUMER),
                 counts.of(ClientLink.Role.BROWSER),
-                counts.blocked(),
+                counts.blockedProducers(),
                 counts.unsettled(),
                 connection.openTransactions());
     }

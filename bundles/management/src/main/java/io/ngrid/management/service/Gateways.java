@@ -54,7 +54,7 @@ final class Gateways {
                 links.of(ClientLink.Role.PRODUCER),
                 links.of(ClientLink.Role.CONSUMER),
                 links.of(ClientLink.Role.BROWSER),
-                links.blocked(),
+                links.blockedProducers(),
                 links.unsettled(),
                 connections.stream()
                         .mapToInt(ClientConnection::openTransactions)

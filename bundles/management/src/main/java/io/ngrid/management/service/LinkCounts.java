@@ -8,13 +8,13 @@ import java.util.Map;
 /** Sums up the links of a connection or a gateway. */
 final class LinkCounts {
     private final Map<ClientLink.Role, Integer> byRole = new EnumMap<>(ClientLink.Role.class);
-    private int blocked;
+    private int blockedProducers;
     private long unsettled;
 
     void add(List<ClientLink> links) {
         for (ClientLink link : links) {
             byRole.merge(link.role(), 1, Integer::sum);
-            blocked += link.blocked().isEmpty() ? 0 : 1;
+            blockedProducers += link.role() == ClientLink.Role.PRODUCER && !link.blocked().isEmpty() ? 1 : 0;
             unsettled += link.unsettled();
         }
     }
@@ -23,8 +23,8 @@ final class LinkCounts {
         return byRole.getOrDefault(role, 0);
     }
 
-    int blocked() {
-        return blocked;
+    int blockedProducers() {
+        return blockedProducers;
     }
 
     long unsettled() {

@@ -152,7 +152,7 @@ class GatewayTest {
     @Test
     void attributesSumUpTheConnections() {
         gateway.connect("a", consumer("q"), blockedProducer("q"));
-        gateway.connect("b", consumer("q"));
+        gateway.connect("b", consumer("q").withBlocked("the client does not read"));
 
         assertThat(List.of(
                         bean.getConnectionCount(),
