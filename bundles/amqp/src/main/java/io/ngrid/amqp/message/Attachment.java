@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * bytes    the message without the gaps, which the payload fills in order
  * </pre>
  */
+@SuppressWarnings("ByteBufferBackingArray") // Every buffer is allocated here, with the exact size.
 final class Attachment {
     private static final byte FORMAT = (byte) 0xa1;
     private static final int HAS_ORIGIN = 1;

@@ -122,8 +122,8 @@ final class Cursor {
         position++;
         return switch (code) {
             case NULL -> null;
-            case 0x41 -> Boolean.TRUE;
-            case 0x42 -> Boolean.FALSE;
+            case 0x41 -> true;
+            case 0x42 -> false;
             case 0x56 -> Boolean.valueOf(unsigned(1) != 0);
             case 0x50, 0x60 -> Integer.valueOf((int) unsigned(fixedWidth(code)));
             case 0x51, 0x54, 0x61, 0x71 -> Integer.valueOf((int) signed(fixedWidth(code)));

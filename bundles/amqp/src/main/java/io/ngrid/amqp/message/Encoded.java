@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** Encodes the few AMQP values that the server writes into messages. */
+@SuppressWarnings("ByteBufferBackingArray") // Every buffer is allocated here, with the exact size.
 final class Encoded {
     private Encoded() {}
 

@@ -49,7 +49,7 @@ final class Evaluation {
     @Nullable
     Boolean truth(@Nullable Object value) {
         if (message.isUntyped() && ("true".equals(value) || "false".equals(value))) {
-            return value.equals("true");
+            return "true".equals(value);
         }
         return value instanceof Boolean truth ? truth : null;
     }

@@ -132,7 +132,7 @@ final class Terms {
         return evaluation -> {
             Object first = left.evaluate(evaluation);
             Object second = right.evaluate(evaluation);
-            return first == null || second == null
+            return (first == null || second == null)
                     ? null
                     : Boolean.valueOf(Numbers.are(evaluation.number(first), evaluation.number(second), wanted));
         };

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,8 @@ final class AmqpBodies {
                         .orElseGet(() -> content(element, Content.Format.HEX, hex(bytes), "The body is not text."));
             }
             if (body instanceof Map || body instanceof List) {
-                return content(element, Content.Format.JSON, new JacksonJson().write(plain(body)), "");
+                String json = new JacksonJson().write(Objects.requireNonNull(plain(body)));
+                return content(element, Content.Format.JSON, json, "");
             }
             return body == null
                     ? content(element, Content.Format.TEXT, "", "The message has no body.")
