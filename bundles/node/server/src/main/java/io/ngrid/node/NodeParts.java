@@ -98,10 +98,13 @@ final class NodeParts {
         }
     }
 
-    /** @param bundle the bundle's name; empty in plain Java */
-    Application application(String bundle) {
+    /**
+     * @param user the name in its audit events, or empty
+     * @param bundle the name under which it consumes; empty in plain Java
+     */
+    Application application(String user, String bundle) {
         return new Application(
-                new Audit(management::audit, new Actor(bundle, Actor.Channel.JAVA)),
+                new Audit(management::audit, new Actor(user, Actor.Channel.JAVA)),
                 queue -> management.consumers.of(queue, bundle, System::nanoTime));
     }
 

@@ -59,7 +59,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     private RunningNode(NodeParts parts, String bundle) {
-        super(parts, parts.application(""), bundle);
+        super(parts, parts.application("", bundle), bundle);
     }
 
     void start() {
@@ -208,7 +208,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
 
     @Override
     public NGridNode forBundle(String bundle) {
-        return new NodeHandle(parts, parts.application(bundle), bundle);
+        return new NodeHandle(parts, parts.application(bundle, bundle), bundle);
     }
 
     @Override

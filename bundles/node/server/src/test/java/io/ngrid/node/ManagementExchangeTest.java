@@ -36,6 +36,23 @@ class ManagementExchangeTest {
     @TempDir
     Path directory;
 
+    /** Otherwise, the receives of a gateway would be counted in addition to its clients. */
+    @Test
+    void bundleThatUsesTheNodeServiceIsAConsumerUnderItsName() {
+        try (TestCluster cluster = formed(1)) {
+            NGridNode service = ((RunningNode) cluster.node(1)).withLocksOf("server [9]");
+            assertThat(service.queue("orders", Codecs.string()).poll()).isNull();
+
+            List<ConsumerReport> consumers = await().atMost(Timeouts.HANG)
+                    .until(
+                            () -> view(cluster, 1).reports().stream()
+                                    .flatMap(report -> report.consumers().stream())
+                                    .toList(),
+                            reported -> !reported.isEmpty());
+            assertThat(consumers).extracting(ConsumerReport::bundle).containsExactly("server [9]");
+        }
+    }
+
     @Test
     void everyNodeSeesTheConsumersAndLatenciesOfAllNodes() throws InterruptedException {
         try (TestCluster cluster = formed(3)) {
