@@ -44,6 +44,7 @@
         <module>benchmarks</module>
         <module>architecture</module>
         <module>felix</module>
+        <module>amqp</module>
         <module>processes</module>
         <module>karaf</module>
       </modules>

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compiles the Java examples of the user's pages. An example that starts with an annotation is a class; any other is a method
  * body. The resource {@code example-template.txt} supplies the imports and the application's own types and variables.
+ * An example that starts with a package is a complete program with other libraries, which the tests of those libraries run.
  */
 class ManualExamplesTest {
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");
@@ -61,6 +62,9 @@ class ManualExamplesTest {
             long line = text.substring(0, block.start()).lines().count() + 1;
             String name = page.replaceAll("\\W", "_") + "_line_" + line;
             String code = block.group(1);
+            if (code.startsWith("package ")) {
+                continue;
+            }
             String member = code.stripLeading().startsWith("@")
                     ? code
                     : "Object run() throws Exception { if (true) {\n" + code + "} return null; }";

@@ -1,0 +1,185 @@
+package io.ngrid.itests.amqp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.json.JsonCodecs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs each program of docs/amqp-clients.md in its own process, against three nodes. */
+@Tag("slow")
+class ClientExamplesTest {
+    private static final String PYTHON = "/usr/bin/python3";
+
+    public record Order(String id, int quantity) {}
+
+    public record Invoice(String order, int cents) {}
+
+    @TempDir
+    static Path directory;
+
+    private static AmqpCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = new AmqpCluster(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void jmsSendsTwiceAndReceivesOnce() throws Exception {
+        try (Program program = java("Hello")) {
+            assertThat(program.awaitSuccess()).containsOnlyOnce("received Hello from JMS");
+        }
+        assertThat(cluster.node().queues()).extracting(QueueSettings::name).contains("hello");
+    }
+
+    @Test
+    void camelRepliesAndRollsBackAFailedExchange() throws Exception {
+        DistributedQueue<String> parcels = cluster.node()
+                .queue(
+                        QueueSettings.of("parcels", "string").with(DeliverySettings.UNSET.withMaxDeliveries(3)),
+                        Codecs.string());
+        DistributedQueue<String> labels = strings("labels");
+        DistributedQueue<String> shipments = strings("shipments");
+        parcels.addAll(List.of("parcel 1", "damaged", "parcel 2"));
+
+        try (Program program = java("CamelRoutes")) {
+            program.awaitWhileRunning().untilAsserted(() -> {
+                assertThat(program.lines()).contains("reply: book costs 12 euros");
+                assertThat(parcels.deadLetters(0, 10)).hasSize(1);
+                assertThat(shipments).containsExactly("parcel 1", "parcel 2");
+            });
+        }
+        assertThat(labels).containsExactly("parcel 1", "parcel 2");
+        assertThat(parcels).isEmpty();
+    }
+
+    @Test
+    void springListenerRepliesToANativeProducer() throws Exception {
+        DistributedQueue<String> greetings = strings("greetings");
+        strings("names").addAll(List.of("Ada", "Björn"));
+
+        try (Program program = java("Greeter")) {
+            program.awaitWhileRunning()
+                    .untilAsserted(() -> assertThat(greetings).containsExactly("Hello, Ada", "Hello, Björn"));
+        }
+    }
+
+    @Test
+    void pythonOrdersFromANativeWorker() throws Exception {
+        assumeTrue(hasProton(), "python3-qpid-proton is not installed");
+        List<String> command = List.of(PYTHON, Example.script("python", "order.py").toString());
+        Map<Order, Map<String, String>> handled = new ConcurrentHashMap<>();
+
+        try (QueueConsumer unused = nativeWorker(handled);
+                Program program = new Program("python", command, cluster.environment())) {
+            assertThat(program.awaitSuccess()).contains("order 4711 costs 3600 cents");
+        }
+        assertThat(handled).containsOnlyKeys(new Order("4711", 3));
+        assertThat(handled.get(new Order("4711", 3))).containsEntry("region", "eu");
+        assertThat(invoices()).isEmpty();
+    }
+
+    @Test
+    void nodeJsSharesOrdersWithANativeWorker() throws Exception {
+        assumeTrue(Files.isDirectory(Path.of("node_modules/rhea")), "run npm ci in itests/amqp");
+        List<String> command = List.of("node", Example.script("js", "worker.mjs").toString());
+        Map<Order, Map<String, String>> handled = new ConcurrentHashMap<>();
+        DistributedQueue<Invoice> invoices = invoices();
+        DistributedQueue<Order> orders = orders();
+        List<Order> offered = new ArrayList<>();
+
+        try (QueueConsumer unused = nativeWorker(handled);
+                Program program = new Program("node", command, cluster.environment())) {
+            program.awaitWhileRunning().until(() -> {
+                List<Order> batch = IntStream.range(offered.size(), offered.size() + 20)
+                        .mapToObj(number -> new Order("order-" + number, number))
+                        .toList();
+                orders.addAll(batch);
+                offered.addAll(batch);
+                return handled.size() >= 30 && invoicedBy(program) >= 30;
+            });
+            program.awaitWhileRunning().untilAsserted(() -> {
+                assertThat(handled.size() + invoicedBy(program)).isEqualTo(offered.size());
+                assertThat(invoices)
+                        .containsExactlyInAnyOrderElementsOf(offered.stream()
+                                .map(ClientExamplesTest::invoice)
+                                .toList());
+            });
+        } finally {
+            orders.clear();
+            invoices.clear();
+        }
+    }
+
+    private static long invoicedBy(Program program) {
+        return program.lines().stream()
+                .filter(line -> line.startsWith("invoiced "))
+                .count();
+    }
+
+    /** Records each order with its headers. */
+    private static QueueConsumer nativeWorker(Map<Order, Map<String, String>> handled) {
+        DistributedQueue<Invoice> invoices = invoices();
+        return orders().consume(ConsumerSettings.DEFAULT, order -> {
+            Delivery<?> delivery = Delivery.current().orElseThrow();
+            handled.put(order, delivery.headers());
+            delivery.ackWith(invoices.offering(invoice(order)));
+        });
+    }
+
+    private static Invoice invoice(Order order) {
+        return new Invoice(order.id(), order.quantity() * 1200);
+    }
+
+    private static DistributedQueue<Order> orders() {
+        return created(cluster.node().queue("orders", JsonCodecs.of(Order.class)));
+    }
+
+    private static DistributedQueue<Invoice> invoices() {
+        return created(cluster.node().queue("invoices", JsonCodecs.of(Invoice.class)));
+    }
+
+    private static DistributedQueue<String> strings(String name) {
+        return created(cluster.node().queue(name, Codecs.string()));
+    }
+
+    /** The first call creates a queue. A client would create it with another codec. */
+    private static <E> DistributedQueue<E> created(DistributedQueue<E> queue) {
+        long unused = queue.sizeAsLong();
+        return queue;
+    }
+
+    private static Program java(String type) throws IOException {
+        return new Program(type, Example.java(Example.CLIENTS, type), cluster.environment());
+    }
+
+    private static boolean hasProton() throws IOException, InterruptedException {
+        return Files.isExecutable(Path.of(PYTHON))
+                && new ProcessBuilder(PYTHON, "-c", "import proton").start().waitFor() == 0;
+    }
+}

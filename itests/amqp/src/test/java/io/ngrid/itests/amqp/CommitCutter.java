@@ -1,0 +1,79 @@
+package io.ngrid.itests.amqp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/** Relays one AMQP connection, and withholds everything from the client's n-th commit on. */
+final class CommitCutter implements AutoCloseable {
+    /** The start of an {@code amqp-value} section that holds a {@code discharge}. */
+    private static final String DISCHARGE = new String(new byte[] {0, 0x53, 0x77, 0, 0x53, 0x32}, ISO_8859_1);
+
+    private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    private final CompletableFuture<Void> withheld = new CompletableFuture<>();
+
+    CommitCutter(int serverPort, int commit) throws IOException {
+        start(() -> {
+            try (Socket client = listener.accept();
+                    Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
+                start(() -> server.getInputStream().transferTo(client.getOutputStream()));
+                forward(client, server, commit);
+            }
+        });
+    }
+
+    private void forward(Socket client, Socket server, int commit) throws IOException {
+        StringBuilder stream = new StringBuilder();
+        byte[] buffer = new byte[8192];
+        int commits = 0;
+        int from = 0;
+        for (int length; (length = client.getInputStream().read(buffer)) >= 0; ) {
+            stream.append(new String(buffer, 0, length, ISO_8859_1));
+            for (int found; (found = stream.indexOf(DISCHARGE, from)) >= 0; from = found + 1) {
+                commits++;
+            }
+            if (commits < commit) {
+                server.getOutputStream().write(buffer, 0, length);
+            } else {
+                withheld.complete(null);
+            }
+        }
+    }
+
+    private interface Relay {
+        void run() throws IOException;
+    }
+
+    private void start(Relay relay) {
+        Thread thread = new Thread(() -> {
+            try {
+                relay.run();
+            } catch (IOException e) {
+                // Has no effect after the commit, when the test kills the client.
+                withheld.completeExceptionally(e);
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    int port() {
+        return listener.getLocalPort();
+    }
+
+    Future<Void> withheld() {
+        return withheld;
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}

@@ -1,0 +1,61 @@
+package io.ngrid.itests.amqp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+
+/** Takes the complete programs from the manual, so that the tests run exactly its text. */
+final class Example {
+    static final String CLIENTS = "amqp-clients.md";
+    static final String ACTIVEMQ = "activemq.md";
+
+    /** Below this module, where Node.js finds rhea. */
+    private static final Path DIRECTORY = Path.of("target");
+
+    private Example() {}
+
+    static String page(String name) throws IOException {
+        return Files.readString(Path.of("../../docs", name));
+    }
+
+    static List<String> blocks(String page, String language) throws IOException {
+        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$")
+                .matcher(page(page))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    /** Compiles the example with this class, and returns the command that runs it. */
+    static List<String> java(String page, String type, String... arguments) throws IOException {
+        List<String> sources = blocks(page, "java").stream()
+                .filter(block -> block.contains("public class " + type + " "))
+                .toList();
+        Path source = write(type + ".java", sources);
+        ByteArrayOutputStream messages = new ByteArrayOutputStream();
+        String[] options = {
+            "-proc:none", "-Xlint:deprecation", "-Werror", "-cp", System.getProperty("java.class.path"),
+            "-d", source.getParent().toString(), source.toString()
+        };
+        int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, options);
+        assertThat(status).as(messages.toString(StandardCharsets.UTF_8)).isZero();
+        return Program.java(source.getParent(), "com.example." + type, arguments);
+    }
+
+    /** Writes the only example in this language to a file. */
+    static Path script(String language, String file) throws IOException {
+        return write(file, blocks(CLIENTS, language));
+    }
+
+    private static Path write(String file, List<String> sources) throws IOException {
+        assertThat(sources).as("the examples for " + file).hasSize(1);
+        return Files.writeString(Files.createTempDirectory(DIRECTORY, "example-").resolve(file), sources.get(0));
+    }
+}
