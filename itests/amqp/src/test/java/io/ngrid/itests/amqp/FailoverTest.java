@@ -52,7 +52,7 @@ class FailoverTest {
         try (JmsWorkload load = new JmsWorkload(addresses, AmqpCluster.USER, AmqpCluster.PASSWORD)) {
             load.start();
             load.awaitProgress();
-            assertThat(temporaryDestinations(0)).hasSizeGreaterThanOrEqualTo(2);
+            assertThat(temporaryDestinations(0)).hasSize(3);
 
             int leader = awaitLeader();
             for (int kill = 0; kill < NODES + MORE_KILLS; kill++) {
@@ -105,10 +105,10 @@ class FailoverTest {
         return states;
     }
 
-    /** Everything but the destinations that the workload names, their subscriptions and their dead letters. */
+    /** Temporary topics and non-durable subscriptions are temporary queues too. */
     private List<String> temporaryDestinations(int node) throws IOException {
-        return Arrays.stream(nodes[node].query("destinations").split(" "))
-                .filter(name -> !name.startsWith("load."))
+        return Arrays.stream(nodes[node].query("temporary").split(" "))
+                .filter(name -> !name.isEmpty())
                 .toList();
     }
 }

@@ -8,15 +8,14 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** A node with an AMQP server. It answers queries on its standard input, and ends with it. Arguments: ID, port, peers, directory, AMQP port. */
 public final class NodeProcess {
@@ -38,15 +37,12 @@ public final class NodeProcess {
         try (NGridNode node = NGridNodes.start(config);
                 AmqpServer unused = AmqpServers.start(node, amqp)) {
             for (String query = input.readLine(); query != null; query = input.readLine()) {
-                System.out.println(query + " " + (query.equals("state") ? node.state() : destinations(node)));
+                System.out.println(query + " " + (query.equals("state") ? node.state() : temporaryQueues(node)));
             }
         }
     }
 
-    private static String destinations(NGridNode node) {
-        return Stream.concat(
-                        node.queues().stream().map(QueueSettings::name),
-                        node.topics().stream().map(TopicSettings::name))
-                .collect(joining(" "));
+    private static String temporaryQueues(NGridNode node) {
+        return node.queues().stream().map(QueueSettings::name).filter(Names::isTemporary).collect(joining(" "));
     }
 }
