@@ -33,6 +33,7 @@ final class JmsSteps {
     static final String SUBSCRIPTION = "events";
 
     private static final long RECEIVE_MILLIS = 200;
+    private static final int BATCH = 5;
 
     private final JmsHistory history;
 
@@ -98,7 +99,7 @@ final class JmsSteps {
         };
     }
 
-    /** Moves up to five messages in one transaction, without a deduplication property. */
+    /** Moves a batch of messages in one transaction, without a deduplication property. */
     Step relay(Connection connection) throws JMSException {
         Session session = connection.createSession(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = session.createConsumer(GROUPED);
@@ -106,7 +107,7 @@ final class JmsSteps {
         return () -> {
             int moved = 0;
             Message message;
-            while (moved < 5 && (message = consumer.receive(RECEIVE_MILLIS)) != null) {
+            while (moved < BATCH && (message = consumer.receive(RECEIVE_MILLIS)) != null) {
                 producer.send(session.createTextMessage(message.getBody(String.class)));
                 moved++;
             }
@@ -127,12 +128,13 @@ final class JmsSteps {
     Step durableSubscriber(Connection connection) throws JMSException {
         MessageConsumer consumer = connection.createSession().createDurableConsumer(EVENTS, SUBSCRIPTION);
         return () -> {
-            boolean received = false;
-            for (Message message = consumer.receiveNoWait(); message != null; message = consumer.receiveNoWait()) {
+            int received = 0;
+            Message message;
+            while (received < BATCH && (message = consumer.receive(RECEIVE_MILLIS)) != null) {
                 history.received(Flow.LIVE_SUBSCRIPTION, number(message));
-                received = true;
+                received++;
             }
-            return received;
+            return received > 0;
         };
     }
 

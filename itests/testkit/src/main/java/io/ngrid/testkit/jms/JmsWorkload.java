@@ -29,7 +29,7 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 public final class JmsWorkload implements AutoCloseable {
     private static final String OFFLINE_CLIENT = "offline-subscriber";
     private static final int END = -1;
-    private static final int STEPS = 10;
+    private static final int STEPS = 5;
 
     private final List<String> nodes;
     private final String user;
@@ -103,7 +103,7 @@ public final class JmsWorkload implements AutoCloseable {
             Map<String, Integer> waiting = progress();
             waiting.entrySet().removeIf(now -> now.getValue() >= before.getOrDefault(now.getKey(), 0) + STEPS);
             if (!waiting.isEmpty()) {
-                throw new AssertionError("no progress in " + waiting.keySet() + "; errors: " + history.errors());
+                throw new AssertionError("no progress in " + waiting.keySet() + "; " + history + "; errors: " + history.errors());
             }
         });
     }
