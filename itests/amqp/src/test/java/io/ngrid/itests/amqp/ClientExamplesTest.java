@@ -3,6 +3,7 @@ package io.ngrid.itests.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -54,7 +55,7 @@ class ClientExamplesTest {
         try (Program program = java("Hello")) {
             assertThat(program.awaitSuccess()).containsOnlyOnce("received Hello from JMS");
         }
-        assertThat(cluster.node().queues()).extracting(QueueSettings::name).contains("hello");
+        assertThat(cluster.node().queue("hello", AmqpMessage.codec())).isEmpty();
     }
 
     @Test

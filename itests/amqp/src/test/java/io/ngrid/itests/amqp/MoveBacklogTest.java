@@ -3,6 +3,9 @@ package io.ngrid.itests.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.AmqpMessage;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
@@ -68,6 +71,7 @@ class MoveBacklogTest {
     }
 
     private static void move(OldBroker broker, String queue) throws Exception {
+        cluster.node().createQueue(QueueSettings.of(queue, "amqp").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofDays(1))));
         long[] expirations = fill(broker, queue);
         List<String> command = Example.java(Example.ACTIVEMQ, "MoveBacklog", queue);
         int ngridPort = Integer.parseInt(cluster.addresses().get(0).replaceAll(".*:", ""));
@@ -164,17 +168,8 @@ class MoveBacklogTest {
         };
     }
 
-    private static int moved(String queue) throws JMSException {
-        try (Connection connection = connect()) {
-            Session session = connection.createSession();
-            int count = 0;
-            for (var all = session.createBrowser(session.createQueue(queue)).getEnumeration();
-                    all.hasMoreElements();
-                    all.nextElement()) {
-                count++;
-            }
-            return count;
-        }
+    private static int moved(String queue) {
+        return cluster.node().queue(queue, AmqpMessage.codec()).size();
     }
 
     private static void verify(String queue, long[] expirations) throws JMSException {

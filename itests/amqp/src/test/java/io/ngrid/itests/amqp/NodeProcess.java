@@ -8,9 +8,8 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.Names;
-import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,6 +42,6 @@ public final class NodeProcess {
     }
 
     private static String temporaryQueues(NGridNode node) {
-        return node.queues().stream().map(QueueSettings::name).filter(Names::isTemporary).collect(joining(" "));
+        return ((NodeView) node).status().temporaryQueues().stream().map(each -> each.queue().name()).collect(joining(" "));
     }
 }

@@ -60,7 +60,7 @@ final class JmsSteps {
                 history.sent(flow, number, Outcome.UNKNOWN);
             }
             if (!destination.equals(PLAIN)) {
-                message.setStringProperty("_AMQ_DUPL_ID", "message-" + number);
+                message.setStringProperty(number % 2 == 0 ? "NGRID_DEDUP_KEY" : "_AMQ_DUPL_ID", "message-" + number);
                 if (number % 5 == 0) {
                     producer.send(message);
                 }
