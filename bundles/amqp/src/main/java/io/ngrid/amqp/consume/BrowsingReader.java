@@ -51,7 +51,8 @@ final class BrowsingReader implements Reader {
         boolean waits = !stop.isDone();
         return grid.call(node -> scan(node, page))
                 .thenCompose(batch -> orElse(batch, () -> grid.blocking(node -> list(node, page))))
-                .thenCompose(batch -> waits ? orElse(batch, () -> await(stop)) : CompletableFuture.completedFuture(batch));
+                .thenCompose(
+                        batch -> waits ? orElse(batch, () -> await(stop)) : CompletableFuture.completedFuture(batch));
     }
 
     private static CompletableFuture<Batch> orElse(Batch batch, Supplier<CompletableFuture<Batch>> other) {
@@ -85,7 +86,8 @@ final class BrowsingReader implements Reader {
         }
         cursors.put(state, elements.get(elements.size() - 1).sequence() + 1);
         return unseen(elements.stream()
-                .filter(element -> element.remaining().filter(time -> !time.isZero()).isEmpty())
+                .filter(element ->
+                        element.remaining().filter(time -> !time.isZero()).isEmpty())
                 .toList());
     }
 

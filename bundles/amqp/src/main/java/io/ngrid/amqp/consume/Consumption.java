@@ -8,11 +8,14 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.transaction.Transaction;
 import io.ngrid.amqp.transaction.Transactions;
 import io.ngrid.api.ClientLink;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.qpid.protonj2.engine.OutgoingDelivery;
 import org.apache.qpid.protonj2.engine.Sender;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.Outcome;
 import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
@@ -30,6 +33,10 @@ final class Consumption {
     private final Outcomes outcomes;
     private final Dispatcher dispatcher;
     private final Outcome defaultOutcome;
+
+    /** The stale messages of groups that transactions have received since the last commit. */
+    private final Set<Long> receivedInVain = new HashSet<>();
+
     private boolean closed;
 
     Consumption(Client client, Grid grid, Transactions transactions, Sender link, Feed feed) {
@@ -86,8 +93,9 @@ final class Consumption {
     }
 
     private void decide(OutgoingDelivery delivery, Lease lease, Outcome outcome) {
-        Transaction transaction =
-                delivery.getRemoteState() instanceof TransactionalState state ? transactions.get(state.getTxnId()) : null;
+        Transaction transaction = delivery.getRemoteState() instanceof TransactionalState state
+                ? transactions.get(state.getTxnId())
+                : null;
         lease.withClient = false;
         Consumer<Settler.Result> confirm = result -> confirm(delivery, outcome, result);
         if (transaction == null) {
@@ -96,10 +104,30 @@ final class Consumption {
             transaction.add(new TransactionalOutcome(feed, leases, outcomes, lease, outcome, confirm), 0);
         }
         dispatcher.onDecision(transaction != null);
+        if (transaction != null && lease.stale && lease.group != null) {
+            endIfRepeated(lease);
+        }
+    }
+
+    /**
+     * A client that keeps its prefetched messages after a rollback receives stale ones of a group. The transaction that
+     * takes the last of them and the first valid one rolls back too, which makes the new prefetch stale. Only a new
+     * connection ends that cycle.
+     */
+    private void endIfRepeated(Lease lease) {
+        if (!receivedInVain.add(lease.delivery.sequence())) {
+            client.abort(new Refusal(
+                    ConnectionError.CONNECTION_FORCED,
+                    "After a rollback, the prefetched messages of a group of " + feed.address()
+                            + " are out of order. Connect again."));
+        }
     }
 
     /** Tells a client that has left a delivery unsettled whether its outcome has taken effect. */
     private void confirm(OutgoingDelivery delivery, Outcome outcome, Settler.Result result) {
+        if (result == Settler.Result.APPLIED && outcome instanceof Accepted && !receivedInVain.isEmpty()) {
+            receivedInVain.clear();
+        }
         if (closed || !client.isOpen() || delivery.isSettled() || delivery.isRemotelySettled()) {
             return;
         }

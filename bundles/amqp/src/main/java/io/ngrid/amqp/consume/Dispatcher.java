@@ -190,7 +190,8 @@ final class Dispatcher {
     }
 
     private CompletableFuture<?> handle(CompletableFuture<Batch> read, Function<Batch, CompletableFuture<?>> then) {
-        return read.handleAsync((batch, failure) -> failure == null ? then.apply(batch) : failed(failure), client.loop())
+        return read.handleAsync(
+                        (batch, failure) -> failure == null ? then.apply(batch) : failed(failure), client.loop())
                 .thenCompose(next -> next)
                 .whenCompleteAsync(
                         (ignored, failure) -> {

@@ -159,7 +159,8 @@ final class Leases {
             calls.add(renew(all.subList(first, Math.min(all.size(), first + NGridNode.MAX_PARTS))));
         }
         var unused = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-                .whenCompleteAsync((ignored, failure) -> renewAfter(failure == null ? interval() : RETRY), client.loop());
+                .whenCompleteAsync(
+                        (ignored, failure) -> renewAfter(failure == null ? interval() : RETRY), client.loop());
     }
 
     private CompletableFuture<?> renew(List<Lease> leases) {
@@ -169,7 +170,8 @@ final class Leases {
         Duration duration = client.config().lease();
         return grid.call(node -> feed.queue(node).extendAllAsync(deliveries, duration))
                 .thenAcceptAsync(
-                        stale -> stale.forEach(delivery -> Objects.requireNonNull(byDelivery.get(delivery)).stale = true),
+                        stale -> stale.forEach(
+                                delivery -> Objects.requireNonNull(byDelivery.get(delivery)).stale = true),
                         client.loop());
     }
 }

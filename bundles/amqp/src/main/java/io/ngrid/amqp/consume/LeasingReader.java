@@ -68,7 +68,9 @@ final class LeasingReader implements Reader {
     @Override
     public CompletableFuture<Batch> follow(List<Delivery<byte[]>> held, int max) {
         int count = Math.min(max, followLimit);
-        return grid.call(node -> feed.queue(node).receiveFollowingAsync(held, count, lease).thenApply(this::batch))
+        return grid.call(node -> feed.queue(node)
+                        .receiveFollowingAsync(held, count, lease)
+                        .thenApply(this::batch))
                 .thenCompose(batch -> {
                     followLimit = batch.exhausted() ? followLimit : nextLimit(batch, count, followLimit);
                     return verified(batch);
@@ -79,7 +81,10 @@ final class LeasingReader implements Reader {
         if (batch.items().size() < asked) {
             return Math.max(1, batch.items().size());
         }
-        int largest = batch.items().stream().mapToInt(item -> item.message().size()).max().orElse(0);
+        int largest = batch.items().stream()
+                .mapToInt(item -> item.message().size())
+                .max()
+                .orElse(0);
         int doubled = Math.min(MAX_READ, Math.max(limit, 2 * asked));
         return Math.min(doubled, Math.max(1, READ_BYTES / (largest + 1)));
     }

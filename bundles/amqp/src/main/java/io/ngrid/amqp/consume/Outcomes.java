@@ -96,13 +96,18 @@ final class Outcomes {
             return returnRolledBack(delay);
         }
         if (pause == null) {
-            pause = client.loop().schedule(delay, () -> returnRolledBack(Duration.ZERO));
+            pause = client.loop().schedule(delay, () -> {
+                var unused = returnRolledBack(Duration.ZERO);
+            });
         }
         return CompletableFuture.completedFuture(null);
     }
 
     private Duration rollbackDelay() {
-        int attempt = rolledBack.stream().mapToInt(lease -> lease.delivery.attempt()).max().orElse(0);
+        int attempt = rolledBack.stream()
+                .mapToInt(lease -> lease.delivery.attempt())
+                .max()
+                .orElse(0);
         return end == End.LOST ? Duration.ZERO : backoff(attempt);
     }
 

@@ -185,7 +185,8 @@ final class Settler {
                     Printable.message(String.valueOf(Grid.cause(failure).getMessage())));
         }
         batch.forEach(decision -> leases.remove(decision.lease));
-        batch.forEach(decision -> decision.future.complete(Objects.requireNonNullElse(decision.result, Result.UNKNOWN)));
+        batch.forEach(
+                decision -> decision.future.complete(Objects.requireNonNullElse(decision.result, Result.UNKNOWN)));
         next();
     }
 
@@ -208,10 +209,12 @@ final class Settler {
     private static CompletableFuture<Void> ack(DistributedQueue<byte[]> queue, List<Decision> decisions) {
         return CompletableFuture.allOf(decisions.stream()
                 .filter(decision -> decision.result == null)
-                .map(decision -> queue.resume(decision.lease.delivery).ackAsync().handle((ignored, failure) -> {
-                    decision.ended(failure);
-                    return true;
-                }))
+                .map(decision -> queue.resume(decision.lease.delivery)
+                        .ackAsync()
+                        .handle((ignored, failure) -> {
+                            decision.ended(failure);
+                            return true;
+                        }))
                 .toArray(CompletableFuture<?>[]::new));
     }
 

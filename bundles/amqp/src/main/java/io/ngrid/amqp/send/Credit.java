@@ -1,8 +1,6 @@
 package io.ngrid.amqp.send;
 
-import io.ngrid.amqp.link.Refusal;
 import org.apache.qpid.protonj2.engine.Receiver;
-import org.apache.qpid.protonj2.types.transport.LinkError;
 
 /**
  * The credit of a producer. Its credit and its uncommitted messages together stay within a window, so a full queue
@@ -14,7 +12,6 @@ final class Credit {
     private static final int WINDOW_BYTES = 2 << 20;
 
     private final Receiver link;
-    private int outstanding;
     private long arrived;
 
     /** The size of the largest recent message. */
@@ -24,16 +21,8 @@ final class Credit {
         this.link = link;
     }
 
-    /**
-     * Accounts for a message that has arrived.
-     *
-     * @throws Refusal if the client had no credit for it
-     */
+    /** Accounts for a message that has arrived. */
     void use(int bytes) {
-        if (outstanding == 0) {
-            throw new Refusal(LinkError.TRANSFER_LIMIT_EXCEEDED, "The client has sent a message without credit.");
-        }
-        outstanding--;
         arrived++;
         size = Math.max(bytes, size - size / 16);
     }
@@ -41,16 +30,15 @@ final class Credit {
     /** Returns the credit that is worth a frame, given the number of uncommitted messages. */
     int due(int uncommitted) {
         long window = Math.min(Math.min(MAX_WINDOW, FIRST_WINDOW + 4 * arrived), Math.max(1, WINDOW_BYTES / size));
-        int free = (int) window - outstanding - uncommitted;
+        int free = (int) window - link.getCredit() - uncommitted;
         return free > 0 && 2L * free >= window ? free : 0;
     }
 
     void grant(int amount) {
-        outstanding += amount;
         link.addCredit(amount);
     }
 
     int outstanding() {
-        return outstanding;
+        return link.getCredit();
     }
 }

@@ -138,15 +138,16 @@ final class ProducerLink implements LinkHandler {
         }
         transaction.add(new TransactionalSend(client, message, destination), message.size());
         resolving++;
-        var unused = destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
-            resolving--;
-            if (failure == null) {
-                answer(delivery, Accepted.getInstance());
-            } else {
-                refuse(delivery, transaction, Refusal.of(failure));
-            }
-            replenish();
-        }));
+        var unused =
+                destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
+                    resolving--;
+                    if (failure == null) {
+                        answer(delivery, Accepted.getInstance());
+                    } else {
+                        refuse(delivery, transaction, Refusal.of(failure));
+                    }
+                    replenish();
+                }));
     }
 
     /**
@@ -195,7 +196,9 @@ final class ProducerLink implements LinkHandler {
         if (isUsable()) {
             delivery.disposition(
                     delivery.getRemoteState() instanceof TransactionalState state
-                            ? new TransactionalState().setTxnId(state.getTxnId()).setOutcome(outcome)
+                            ? new TransactionalState()
+                                    .setTxnId(state.getTxnId())
+                                    .setOutcome(outcome)
                             : outcome,
                     true);
         }

@@ -67,8 +67,10 @@ public final class Transaction {
         } else if (timeout == null) {
             Duration limit = client.config().transactionTimeout();
             timeout = client.loop()
-                    .schedule(limit, () -> fail("It was open for longer than transaction.timeout, which is "
-                            + limit.toMillis() + " ms."));
+                    .schedule(
+                            limit,
+                            () -> fail("It was open for longer than transaction.timeout, which is " + limit.toMillis()
+                                    + " ms."));
         }
     }
 

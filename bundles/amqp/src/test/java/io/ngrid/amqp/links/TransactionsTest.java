@@ -1,0 +1,315 @@
+package io.ngrid.amqp.links;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.amqp.AmqpCluster;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueElement;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TransactionRolledBackException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TransactionsTest extends LinksFixture {
+    @Override
+    AmqpCluster start(Path directory) {
+        return AmqpCluster.start(directory, 1, server -> server.transactionsMax(3));
+    }
+
+    private Session transacted(String... options) throws JMSException {
+        return session(Session.SESSION_TRANSACTED, options);
+    }
+
+    @Test
+    void sendsAndAcknowledgementsTakeEffectTogether() throws Exception {
+        DistributedQueue<String> input = queue();
+        DistributedQueue<String> output = queue(name + "2", settings -> settings);
+        input.addAll(numbers(0, 3));
+        Session session = transacted();
+        MessageConsumer consumer = consumer(session);
+        MessageProducer producer = session.createProducer(session.createQueue(output.name()));
+
+        send(session, producer, receive(consumer, 3));
+        session.rollback();
+        assertThat(output).isEmpty();
+
+        send(session, producer, receive(consumer, 3));
+        consumer.close();
+        session.commit();
+        assertThat(output).containsExactlyElementsOf(numbers(0, 3));
+        assertGone(input);
+    }
+
+    @Test
+    @Tag("slow")
+    void aTransactionHoldsTenThousandMessages() throws Exception {
+        DistributedQueue<String> queue = queue();
+        Session session = transacted();
+        MessageProducer producer = producer(session);
+        send(session, producer, Collections.nCopies(10_000, "x".repeat(500)));
+        session.commit();
+        assertThat(queue.size()).isEqualTo(10_000);
+
+        receive(consumer(session), 10_000);
+        session.commit();
+        assertGone(queue);
+
+        send(session, producer, numbers(0, 10_001));
+        assertThatThrownBy(session::commit)
+                .isInstanceOf(TransactionRolledBackException.class)
+                .hasMessageContaining("more than 10000");
+        assertGone(queue);
+    }
+
+    @Test
+    void aTransactionBeyondEightMebibytesRollsBack() throws Exception {
+        DistributedQueue<String> queue = queue();
+        Session session = transacted();
+        MessageProducer producer = producer(session);
+        send(session, producer, Collections.nCopies(9, "x".repeat(1 << 20)));
+        assertThatThrownBy(session::commit)
+                .isInstanceOf(TransactionRolledBackException.class)
+                .hasMessageContaining("8 MiB");
+
+        send(session, producer, List.of("next"));
+        session.commit();
+        assertThat(queue).containsExactly("next");
+    }
+
+    @Test
+    void aRefusedMessageRollsItsTransactionBack() throws Exception {
+        DistributedQueue<String> queue = queue();
+        Session session = transacted();
+        MessageProducer producer = producer(session);
+        send(session, producer, List.of("a"));
+        producer.send(session.createObjectMessage(1));
+        assertThatThrownBy(session::commit).isInstanceOf(TransactionRolledBackException.class);
+        assertGone(queue);
+    }
+
+    @Test
+    void otherClientsGetTheStandardConditionForARollback() throws Exception {
+        queue();
+        var session = cluster.proton(1).openSession().beginTransaction();
+        session.openSender(name).send(org.apache.qpid.protonj2.client.Message.create(1));
+        assertThatThrownBy(session::commitTransaction).hasMessageContaining("amqp:transaction:rollback");
+    }
+
+    @Test
+    void aStaleDeliveryRollsItsTransactionBack() throws Exception {
+        DistributedQueue<String> queue = queue();
+        long first = queue.offer("a", OfferOptions.NONE).sequence();
+        queue.add("b");
+        Session session = transacted();
+        MessageConsumer consumer = consumer(session);
+        receive(consumer, 2);
+        send(session, producer(session), List.of("result"));
+        queue.admin().delete(first);
+
+        assertThatThrownBy(session::commit).isInstanceOf(TransactionRolledBackException.class);
+        assertThat(receive(consumer, 1)).containsExactly("b");
+        session.commit();
+        assertGone(queue);
+    }
+
+    @Test
+    void duplicatesAreOmitted() throws Exception {
+        DistributedQueue<String> queue = queue();
+        Session session = transacted();
+        MessageProducer producer = producer(session);
+        for (List<String> texts : List.of(List.of("a"), List.of("b", "a", "b", "c"))) {
+            for (String text : texts) {
+                Message message = session.createTextMessage(text);
+                message.setStringProperty("_AMQ_DUPL_ID", text);
+                producer.send(message);
+            }
+            session.commit();
+        }
+        assertThat(queue).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aCommitWaitsForAFullQueueUnlessItCanNeverFit() throws Exception {
+        DistributedQueue<String> queue = queue(settings -> settings.withCapacity(2));
+        queue.add("first");
+        Session session = transacted();
+        MessageProducer producer = producer(session);
+        send(session, producer, numbers(0, 3));
+        assertThatThrownBy(session::commit).hasMessageContaining("can never fit");
+
+        send(session, producer, numbers(0, 2));
+        CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> {
+            try {
+                session.commit();
+            } catch (JMSException e) {
+                throw new CompletionException(e);
+            }
+        });
+        assertThatThrownBy(() -> commit.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        assertThat(queue.poll()).isEqualTo("first");
+        commit.get(HANG, TimeUnit.MILLISECONDS);
+        assertThat(queue).containsExactlyElementsOf(numbers(0, 2));
+    }
+
+    @Test
+    void aTransactionAndTheWaitOfItsCommitTimeOut(@TempDir Path directory) throws Exception {
+        try (AmqpCluster hasty =
+                AmqpCluster.start(directory, 1, server -> server.transactionTimeout(Duration.ofMillis(200)))) {
+            DistributedQueue<String> queue = hasty.node(1).queue(name, Codecs.string());
+            queue.add("a");
+            Session session = hasty.jms(1, NO_PREFETCH).createSession(Session.SESSION_TRANSACTED);
+            next(consumer(session));
+            await().until(() ->
+                    queue.size() == 1 && elements(queue, ElementState.IN_FLIGHT).isEmpty());
+            assertThatThrownBy(session::commit)
+                    .isInstanceOf(TransactionRolledBackException.class)
+                    .hasMessageContaining("transaction.timeout");
+
+            hasty.node(1).changeQueue(QueueSettings.of(name, "string").withCapacity(1));
+            send(session, producer(session), List.of("b"));
+            assertThatThrownBy(session::commit).isInstanceOf(TransactionRolledBackException.class);
+            assertThat(queue).containsExactly("a");
+        }
+    }
+
+    @Test
+    void openTransactionsAreLimited() throws Exception {
+        Connection connection = cluster.jms(1);
+        List<Session> sessions = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            sessions.add(connection.createSession(Session.SESSION_TRANSACTED));
+        }
+        assertThatThrownBy(() -> connection.createSession(Session.SESSION_TRANSACTED))
+                .hasMessageContaining("transactions.max");
+        send(sessions.get(0), producer(sessions.get(0)), List.of("a"));
+        sessions.get(0).commit();
+        sessions.get(0).close();
+        connection.createSession(Session.SESSION_TRANSACTED).commit();
+    }
+
+    @Test
+    void earlyRollbacksKeepTheOrderAndTheLastMakesADeadLetter() throws Exception {
+        DistributedQueue<String> queue = queue(settings -> settings.with(DeliverySettings.UNSET.withMaxDeliveries(4)));
+        queue.addAll(numbers(0, 5));
+        Session session = transacted();
+        MessageConsumer consumer = consumer(session);
+        for (int attempt = 1; attempt <= 4; attempt++) {
+            Message message = next(consumer);
+            assertThat(text(message)).isEqualTo("0");
+            assertThat(message.getIntProperty("JMSXDeliveryCount")).isEqualTo(attempt);
+            session.rollback();
+        }
+        Message following = next(consumer);
+        assertThat(text(following)).isEqualTo("1");
+        assertThat(following.getJMSRedelivered()).isFalse();
+        assertThat(queue.deadLetters(0, 10)).singleElement().asString().contains("rolled the transaction back");
+    }
+
+    @Test
+    void laterRollbacksDelayOnlyTheirMessages() throws Exception {
+        DistributedQueue<String> queue = queue();
+        queue.addAll(List.of("poison", "other"));
+        for (int i = 0; i < 12; i++) {
+            queue.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow().nack();
+        }
+        Session session = transacted();
+        MessageConsumer consumer = consumer(session);
+        assertThat(receive(consumer, 1)).containsExactly("poison");
+        session.rollback();
+
+        assertThat(elements(queue, ElementState.DELAYED))
+                .extracting(QueueElement::element)
+                .containsExactly("poison");
+        assertThat(receive(consumer, 1)).containsExactly("other");
+    }
+
+    @Test
+    void aSessionGetsTenMessagesOfAGroupBeforeItCommits() throws Exception {
+        for (String prefetch : List.of(NO_PREFETCH, "jms.prefetchPolicy.all=1000")) {
+            DistributedQueue<String> queue = cluster.node(1).queue(name, Codecs.string());
+            offerToGroup(queue, "g", numbers(0, 5));
+            Session session = transacted(prefetch);
+            MessageConsumer consumer = consumer(session);
+            assertThat(receive(consumer, 5)).isEqualTo(numbers(0, 5));
+            offerToGroup(queue, "g", numbers(5, 12));
+            assertThat(receive(consumer, 5)).isEqualTo(numbers(5, 10));
+
+            session.rollback();
+            assertThat(receive(consumer, 12)).isEqualTo(numbers(0, 12));
+            session.commit();
+            session.close();
+            assertGone(queue);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aGroupRecoversFromARollbackAfterWhichItsClientKeepsItsPrefetch() throws Exception {
+        DistributedQueue<String> queue = queue(settings -> settings.with(DeliverySettings.UNSET.withMaxDeliveries(0)));
+        offerToGroup(queue, "g", numbers(0, 6));
+        Session session =
+                cluster.jms(cluster.failoverUri(1), AmqpCluster.USER).createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = consumer(session);
+        next(consumer);
+        awaitInFlight(queue, 6);
+        producer(session).send(session.createObjectMessage(1));
+        assertThatThrownBy(session::commit).isInstanceOf(TransactionRolledBackException.class);
+
+        List<String> committed = new ArrayList<>();
+        for (int failures = 0; committed.size() < 6; ) {
+            List<String> pair = receive(consumer, 2);
+            awaitInFlight(queue, 6 - committed.size());
+            try {
+                session.commit();
+                committed.addAll(pair);
+            } catch (TransactionRolledBackException e) {
+                assertThat(++failures).isLessThan(15);
+            }
+        }
+        assertThat(committed).isEqualTo(numbers(0, 6));
+    }
+
+    @Test
+    void aSubscriberThatHasClosedStaysPartOfItsTransaction() throws Exception {
+        cluster.node(1).createTopic(TopicSettings.of(name, "string"));
+        DistributedQueue<String> output = queue(name + "2", settings -> settings);
+        var session = cluster.proton(1).openSession();
+        var options = new org.apache.qpid.protonj2.client.ReceiverOptions();
+        options.sourceOptions().capabilities("topic");
+        var receiver = session.openReceiver(name, options);
+        receiver.openFuture().get();
+        cluster.node(1).topic(name, Codecs.string()).publish("a");
+
+        session.beginTransaction();
+        assertThat(receiver.receive(HANG, TimeUnit.MILLISECONDS)).isNotNull();
+        receiver.close();
+        session.openSender(output.name()).send(org.apache.qpid.protonj2.client.Message.create("b"));
+        session.commitTransaction();
+
+        assertThat(output).containsExactly("b");
+        await().until(() ->
+                cluster.node(1).topic(name, Codecs.string()).subscriptions().isEmpty());
+    }
+}
