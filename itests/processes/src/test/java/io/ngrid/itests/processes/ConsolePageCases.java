@@ -185,7 +185,7 @@ abstract class ConsolePageCases {
         KarafInstance node = cluster.follower();
         createQueue(GatewayBundle.QUEUE);
         open("admin", "/connections");
-        page.shows("h1", "Connections");
+        page.shows("main", "No gateway");
         KarafNodes.shell(node, "bundle:install -s " + bundle.toUri());
         try {
             page.shows("main", "The port is busy.", "of 10,000", GatewayBundle.MARKUP);
@@ -218,8 +218,7 @@ abstract class ConsolePageCases {
         } finally {
             KarafNodes.shell(node, "bundle:uninstall page-gateway");
         }
-        eventually("the gateway is gone")
-                .until(() -> !String.join("", page.texts("main")).contains("fake-3"));
+        page.shows("main", "No gateway");
         api().post("queue/delete", "queue", GatewayBundle.QUEUE);
     }
 
