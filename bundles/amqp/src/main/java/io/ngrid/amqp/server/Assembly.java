@@ -1,6 +1,5 @@
 package io.ngrid.amqp.server;
 
-import io.ngrid.amqp.link.Budget;
 import io.ngrid.amqp.link.Refusal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,11 +15,11 @@ final class Assembly {
     private static final int CHUNK_OVERHEAD = 32;
 
     private final int maxSize;
-    private final Budget budget;
+    private final Memory.Account budget;
     private final List<byte[]> chunks = new ArrayList<>();
     private int size;
 
-    Assembly(int maxSize, Budget budget) {
+    Assembly(int maxSize, Memory.Account budget) {
         this.maxSize = maxSize;
         this.budget = budget;
     }
@@ -63,8 +62,11 @@ final class Assembly {
     }
 
     void clear() {
-        budget.release(size + (long) CHUNK_OVERHEAD * chunks.size());
-        chunks.clear();
-        size = 0;
+        if (isWithinMessage()) {
+            budget.release(size + (long) CHUNK_OVERHEAD * chunks.size());
+            budget.messageEnded();
+            chunks.clear();
+            size = 0;
+        }
     }
 }

@@ -4,7 +4,6 @@ import io.ngrid.amqp.destination.Destinations;
 import io.ngrid.amqp.destination.Directory;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
-import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.links.Links;
 import io.ngrid.api.NGridNode;

@@ -20,7 +20,6 @@ import org.apache.qpid.protonj2.buffer.ProtonBuffer;
 import org.apache.qpid.protonj2.buffer.ProtonBufferAllocator;
 import org.apache.qpid.protonj2.codec.CodecFactory;
 import org.apache.qpid.protonj2.codec.Decoder;
-import org.apache.qpid.protonj2.codec.Encoder;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.security.SaslChallenge;
@@ -252,13 +251,7 @@ final class Handshake implements FrameReader.Stage {
     }
 
     private void send(Object performative) {
-        ProtonBuffer frame = ProtonBufferAllocator.defaultAllocator().allocate(64);
-        frame.writeInt(0).writeByte((byte) 2).writeByte((byte) FrameReader.SASL).writeShort((short) 0);
-        Encoder encoder = CodecFactory.getSaslEncoder();
-        encoder.writeObject(frame, encoder.newEncoderState(), performative);
-        byte[] bytes = new byte[frame.getReadableBytes()];
-        frame.setInt(0, bytes.length).readBytes(bytes, 0, bytes.length);
-        send(bytes);
+        send(Frames.encode(FrameReader.SASL, performative));
     }
 
     private void send(byte[] bytes) {

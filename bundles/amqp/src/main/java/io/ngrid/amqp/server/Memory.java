@@ -84,18 +84,20 @@ final class Memory {
 
         /** Whether the connection may read on after a transfer, which may have left its message incomplete. */
         boolean mayRead(boolean withinMessage) {
-            if (!withinMessage) {
-                finishing.compareAndSet(this, null);
-            }
             long total = used.get();
             if (own > max / 2) {
-                finishing.compareAndSet(this, null);
+                messageEnded();
                 return false;
             }
             return own < LITTLE
                     || total <= max
                     || equals(finishing.get())
                     || (withinMessage && total - max < max / 2 && finishing.compareAndSet(null, this));
+        }
+
+        /** Lets another connection finish its message. */
+        void messageEnded() {
+            finishing.compareAndSet(this, null);
         }
 
         void await(BooleanSupplier condition, Runnable task) {
@@ -126,7 +128,7 @@ final class Memory {
 
         void stopWaiting() {
             waiters.clear();
-            finishing.compareAndSet(this, null);
+            messageEnded();
         }
 
         void close() {

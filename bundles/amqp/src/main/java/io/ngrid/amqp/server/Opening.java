@@ -7,9 +7,12 @@ import java.util.Map;
 import org.apache.qpid.protonj2.engine.Connection;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.apache.qpid.protonj2.types.transport.Open;
+import org.jspecify.annotations.Nullable;
 
-/** The content of the open frames. */
+/** The content of the open and close frames. */
 final class Opening {
     static final int MAX_CONTAINER_ID = 1_024;
 
@@ -57,10 +60,21 @@ final class Opening {
     }
 
     /** Tells the client that a close follows the open, so that it reports that error as the result of connecting. */
-    static void openAsRefused(Connection connection) {
-        connection
-                .setProperties(Map.of(PRODUCT, "NGrid", Symbol.valueOf("amqp:connection-establishment-failed"), true))
-                .open();
+    static byte[] refusedOpenFrame(Connection connection) {
+        Open open = new Open()
+                .setContainerId(connection.getContainerId())
+                .setProperties(Map.of(PRODUCT, "NGrid", Symbol.valueOf("amqp:connection-establishment-failed"), true));
+        return Frames.encode(FrameReader.AMQP, open);
+    }
+
+    /** Shortens the description if the client accepts no frame of its size. */
+    static byte[] closeFrame(Connection connection, @Nullable ErrorCondition error) {
+        byte[] frame = Frames.encode(FrameReader.AMQP, new Close().setError(error));
+        if (error == null || frame.length <= Math.max(MIN_FRAME_SIZE, connection.getRemoteMaxFrameSize())) {
+            return frame;
+        }
+        String half = error.getDescription().substring(0, error.getDescription().length() / 2);
+        return closeFrame(connection, new ErrorCondition(error.getCondition(), half, error.getInfo()));
     }
 
     /** Marks the refusal of a container ID, which a JMS client then reports as an invalid client ID. */

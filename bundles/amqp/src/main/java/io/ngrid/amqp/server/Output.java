@@ -31,6 +31,7 @@ final class Output {
     private long unsent;
     private long unreadAnswers;
     private boolean flushScheduled;
+    private boolean sealed;
     private long lastWrite = System.nanoTime();
 
     Output(Channel channel, Loop loop, Budget budget, Runnable overflow) {
@@ -50,8 +51,13 @@ final class Output {
         write(HEARTBEAT);
     }
 
-    private void write(byte[] frame) {
-        if (!channel.isActive()) {
+    /** Nothing may follow the close frame. */
+    void seal() {
+        sealed = true;
+    }
+
+    void write(byte[] frame) {
+        if (sealed || !channel.isActive()) {
             return;
         }
         lastWrite = System.nanoTime();

@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.Permission;
-import io.ngrid.amqp.link.Budget;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.Loop;
@@ -23,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.qpid.protonj2.buffer.ProtonBufferAllocator;
+import org.apache.qpid.protonj2.codec.DecodeException;
 import org.apache.qpid.protonj2.engine.Connection;
 import org.apache.qpid.protonj2.engine.Engine;
 import org.apache.qpid.protonj2.engine.EngineFactory;
@@ -30,7 +30,6 @@ import org.apache.qpid.protonj2.engine.EventHandler;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Link;
 import org.apache.qpid.protonj2.engine.Receiver;
-import org.apache.qpid.protonj2.engine.exceptions.ProtocolViolationException;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
@@ -93,7 +92,10 @@ final class ServerConnection implements Client, FrameReader.Stage {
                         AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client keeps sending, but does not read the answers")));
         sessions.install(engine);
         engine.outputHandler((frame, written) -> {
-            output.write(frame);
+            // The close frame of a failed engine would blame the server for the client's mistake.
+            if (!engine.isFailed()) {
+                output.write(frame);
+            }
             if (written != null) {
                 // It recycles the frame's envelope, which the engine is still using.
                 EventLoops.execute(channel.eventLoop(), written);
@@ -179,18 +181,18 @@ final class ServerConnection implements Client, FrameReader.Stage {
     @Override
     public void failed(Throwable cause) {
         Throwable root = cause;
+        Symbol condition = AmqpError.NOT_ALLOWED;
         while (root.getCause() != null && !(root instanceof Refusal)) {
+            condition = root instanceof DecodeException ? AmqpError.DECODE_ERROR : condition;
             root = root.getCause();
         }
         if (root instanceof Refusal || root instanceof Error) {
             abort(Refusal.of(root));
         } else {
-            Symbol condition = cause instanceof ProtocolViolationException violation
-                            && !AmqpError.INTERNAL_ERROR.equals(violation.getErrorCondition())
-                            && violation.getErrorCondition() != null
-                    ? violation.getErrorCondition()
-                    : AmqpError.NOT_ALLOWED;
-            abort(new Refusal(condition, "The client has sent an invalid frame: " + root.getMessage(), cause));
+            LOG.debug("Cannot process a frame of {}", this, Printable.trace(cause));
+            abort(new Refusal(
+                    root instanceof DecodeException ? AmqpError.DECODE_ERROR : condition,
+                    "The client has sent an invalid frame: " + root.getMessage()));
         }
     }
 
@@ -227,8 +229,8 @@ final class ServerConnection implements Client, FrameReader.Stage {
             if (!view.isShown()) {
                 count(Counter.CONNECTIONS_REFUSED, 1);
             }
-            stop(End.LOST);
             sendClose(error);
+            stop(End.LOST);
         }
     }
 
@@ -237,8 +239,8 @@ final class ServerConnection implements Client, FrameReader.Stage {
         loop.execute(() -> {
             if (isOpen()) {
                 LOG.debug("Closing {}: {}", this, reason.getMessage());
-                stop(End.LOST);
                 sendClose(reason.error());
+                stop(End.LOST);
             }
         });
     }
@@ -281,16 +283,11 @@ final class ServerConnection implements Client, FrameReader.Stage {
 
     private void sendClose(@Nullable ErrorCondition error) {
         stopHeartbeats();
-        try {
-            if (!engine.isFailed()) {
-                if (!connection.isLocallyOpen()) {
-                    Opening.openAsRefused(connection);
-                }
-                connection.setCondition(error).close();
-            }
-        } catch (RuntimeException e) {
-            LOG.debug("Cannot send the close frame of {}", this, e);
+        if (!connection.isLocallyOpen()) {
+            output.write(Opening.refusedOpenFrame(connection));
         }
+        output.write(Opening.closeFrame(connection, error));
+        output.seal();
         reader.closeSoon();
     }
 
@@ -408,7 +405,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
     }
 
     @Override
-    public Budget budget() {
+    public Memory.Account budget() {
         return budget;
     }
 

@@ -83,7 +83,7 @@ final class Sessions implements EngineHandler {
     }
 
     private void dispatch(Performative body, int channel, Runnable engine) {
-        if (body instanceof Open == connection.connection().isRemotelyOpen()) {
+        if ((body instanceof Open) == connection.connection().isRemotelyOpen()) {
             throw violation("A connection must begin with exactly one open frame");
         }
         if (body instanceof Transfer transfer) {

@@ -1,0 +1,78 @@
+package io.ngrid.amqp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.ConfigurationException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AmqpConfigTest {
+    private static AmqpConfig parse(Map<String, String> settings) {
+        return AmqpConfig.builder().authenticator(Authenticator.of("a", "b")).settings(settings).build();
+    }
+
+    @Test
+    void isSafeByDefault() {
+        AmqpConfig config = parse(Map.of("port", " "));
+        assertThat(config.host()).isEqualTo("127.0.0.1");
+        assertThat(config.port()).isEqualTo(5672);
+        assertThat(config.patterns("admin", Permission.CREATE)).containsExactly("*");
+        assertThat(config.patterns("manager", Permission.CONSUME)).containsExactly("*");
+        assertThat(config.patterns("manager", Permission.CREATE)).isEmpty();
+        assertThat(config.patterns("viewer", Permission.CONSUME)).isEmpty();
+        assertThatThrownBy(AmqpConfig.builder()::build).hasMessageContaining("no authenticator");
+    }
+
+    @Test
+    void readsTheSyntaxOfTheOtherFiles() {
+        AmqpConfig config = parse(Map.of(
+                "Port", "OFF",
+                "buffer.max", "1 GiB",
+                "frame.size.max", "'8K'",
+                "lease", "2m",
+                "redelivery.delay", "0",
+                "auto.create", "FALSE",
+                "tls.protocols", "TLSv1.3; TLSv1.2",
+                "role.eu.shop.send", "a/b, orders.*"));
+        assertThat(config.port()).isEqualTo(AmqpConfig.OFF);
+        assertThat(config.bufferMax()).isEqualTo(1L << 30);
+        assertThat(config.frameSizeMax()).isEqualTo(8_192);
+        assertThat(config.lease()).isEqualTo(Duration.ofMinutes(2));
+        assertThat(config.redeliveryDelay()).isZero();
+        assertThat(config.autoCreate()).isFalse();
+        assertThat(config.tlsProtocols()).containsExactly("TLSv1.3", "TLSv1.2");
+        assertThat(config.patterns("eu.shop", Permission.SEND)).containsExactly("a/b", "orders.*");
+    }
+
+    @Test
+    void anAddressBeyondLoopbackNeedsTlsOrInsecure() {
+        assertThatThrownBy(() -> parse(Map.of("host", "0.0.0.0"))).hasMessageContainingAll("tls.certificate", "insecure");
+        assertThat(parse(Map.of("host", "0.0.0.0", "insecure", "true")).insecure()).isTrue();
+        assertThat(parse(Map.of("host", "0.0.0.0", "tls.certificate", "a.pem")).tlsCertificate()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "prot,1,prot is not a setting",
+        "role.a.read,*,role.a.read is not a setting",
+        "port,65536,port = 65536 is not allowed",
+        "port,-1,port = -1 is not allowed",
+        "insecure,yes,true or false",
+        "message.size.max,4G,1024 to 16777216",
+        "buffer.max,999999999999999999T,a size such as",
+        "buffer.max,1M,buffer.max = 1048576 is not allowed",
+        "idle.timeout,30,a duration such as",
+        "idle.timeout,2h,idle.timeout = 2h is not allowed: 200ms to 1h",
+        "redelivery.delay.max,1ms,100ms to 24h",
+        "tls.key,a.pem,no effect without tls.certificate"
+    })
+    void explainsAnInvalidSetting(String key, String value, String message) {
+        assertThatThrownBy(() -> parse(Map.of(key, value)))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(message);
+    }
+}
