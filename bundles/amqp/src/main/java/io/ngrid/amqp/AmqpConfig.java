@@ -64,6 +64,7 @@ public final class AmqpConfig {
     private final int selectorLengthMax;
     private final Duration handshakeTimeout;
     private final Duration idleTimeout;
+    private final Duration outageTimeout;
     private final Duration transactionTimeout;
     private final Duration lease;
     private final Duration redeliveryDelay;
@@ -96,9 +97,10 @@ public final class AmqpConfig {
         linksMax = (int) inRange("links.max", builder.linksMax, 1, 65_536);
         transactionsMax = (int) inRange("transactions.max", builder.transactionsMax, 1, 65_536);
         temporaryMax = (int) inRange("temporary.max", builder.temporaryMax, 0, 65_536);
-        selectorLengthMax = (int) inRange("selector.length.max", builder.selectorLengthMax, 1, 16_384);
+        selectorLengthMax = (int) inRange("selector.length.max", builder.selectorLengthMax, 1, 3_000);
         handshakeTimeout = inRange("handshake.timeout", builder.handshakeTimeout, Duration.ofMillis(100), HOUR);
         idleTimeout = inRange("idle.timeout", builder.idleTimeout, Duration.ofMillis(200), HOUR);
+        outageTimeout = inRange("outage.timeout", builder.outageTimeout, Duration.ZERO, DAY);
         transactionTimeout = inRange("transaction.timeout", builder.transactionTimeout, Duration.ofMillis(100), DAY);
         lease = inRange("lease", builder.lease, Duration.ofSeconds(1), HOUR);
         redeliveryDelay = inRange("redelivery.delay", builder.redeliveryDelay, Duration.ZERO, DAY);
@@ -354,6 +356,15 @@ public final class AmqpConfig {
     }
 
     /**
+     * Returns the time without a node that can serve after which clients are sent to other nodes; 0 lets them wait.
+     *
+     * @return the value of {@code outage.timeout}
+     */
+    public Duration outageTimeout() {
+        return outageTimeout;
+    }
+
+    /**
      * Returns the time after its first message at which an open transaction is rolled back.
      *
      * @return the value of {@code transaction.timeout}
@@ -372,7 +383,7 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the delay after the first failed delivery of a message, which doubles with each further one.
+     * Returns the delay after the second failed delivery of a message, which doubles with each further one.
      *
      * @return the value of {@code redelivery.delay}
      */
@@ -432,6 +443,7 @@ public final class AmqpConfig {
         private int selectorLengthMax = 2_048;
         private Duration handshakeTimeout = Duration.ofSeconds(10);
         private Duration idleTimeout = Duration.ofSeconds(30);
+        private Duration outageTimeout = Duration.ofSeconds(30);
         private Duration transactionTimeout = Duration.ofMinutes(5);
         private Duration lease = Duration.ofSeconds(30);
         private Duration redeliveryDelay = Duration.ofMillis(100);
@@ -703,6 +715,17 @@ public final class AmqpConfig {
         }
 
         /**
+         * Sets {@code outage.timeout}.
+         *
+         * @param value see {@link AmqpConfig#outageTimeout()}
+         * @return this builder
+         */
+        public Builder outageTimeout(Duration value) {
+            outageTimeout = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
          * Sets {@code transaction.timeout}.
          *
          * @param value see {@link AmqpConfig#transactionTimeout()}
@@ -806,6 +829,7 @@ public final class AmqpConfig {
                 case "selector.length.max" -> selectorLengthMax(number(key, value));
                 case "handshake.timeout" -> handshakeTimeout(duration(key, value));
                 case "idle.timeout" -> idleTimeout(duration(key, value));
+                case "outage.timeout" -> outageTimeout(duration(key, value));
                 case "transaction.timeout" -> transactionTimeout(duration(key, value));
                 case "lease" -> lease(duration(key, value));
                 case "redelivery.delay" -> redeliveryDelay(duration(key, value));

@@ -91,6 +91,7 @@ public final class AmqpCluster implements AutoCloseable {
                 .port(0)
                 .handshakeTimeout(Timeouts.HANG)
                 .idleTimeout(Timeouts.HANG)
+                .outageTimeout(Timeouts.HANG)
                 .authenticator((user, password) ->
                         password.equals(PASSWORD) ? Set.of(user.equals(USER) ? "admin" : user) : Set.of());
     }

@@ -13,6 +13,9 @@ interface Backend {
 
     void unbind(NGridNode node);
 
+    /** Whether there is a node, and it can commit. Does not block. */
+    boolean canServe();
+
     /** Called on the client's loop, as are the methods of the result. */
     Service open(Client client);
 

@@ -17,6 +17,7 @@ final class Events {
     private static final Logger LOG = LoggerFactory.getLogger(AmqpServer.class);
 
     private final Map<Counter, LongAdder> counters = new ConcurrentHashMap<>();
+    private final LongAdder failureCount = new LongAdder();
     private final ThrottledLog logins = new ThrottledLog(LOG);
     private final ThrottledLog handshakes = new ThrottledLog(LOG);
     private final ThrottledLog refusals = new ThrottledLog(LOG);
@@ -45,13 +46,19 @@ final class Events {
     void ended(String what, Refusal reason) {
         String line = "Ended " + what + " with " + reason.condition() + ": " + reason.getMessage();
         if (reason.condition().equals(AmqpError.INTERNAL_ERROR)) {
-            failures.warn(line, reason.getCause());
+            failed(line, reason.getCause());
         } else {
             refusals.warn(line, null);
         }
     }
 
-    void failed(String message, Throwable cause) {
+    void failed(String message, @Nullable Throwable cause) {
+        failureCount.increment();
         failures.warn(message, cause);
+    }
+
+    /** The number of the server's own failures. */
+    long failures() {
+        return failureCount.sum();
     }
 }

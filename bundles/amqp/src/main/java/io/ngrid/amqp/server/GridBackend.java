@@ -27,6 +27,12 @@ final class GridBackend implements Backend {
     }
 
     @Override
+    public boolean canServe() {
+        NGridNode node = grid.node();
+        return node != null && node.canServe();
+    }
+
+    @Override
     public Service open(Client client) {
         Destinations destinations = directory.open(client);
         Links links = new Links(client, grid, destinations);

@@ -1,7 +1,10 @@
 package io.ngrid.amqp.server;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
@@ -82,7 +85,7 @@ final class Handshake implements FrameReader.Stage {
         reader.begin(this, FrameReader.SASL, MAX_SASL_FRAME);
         try {
             if (tls != null) {
-                channel.pipeline().addLast(tls.newHandler());
+                channel.pipeline().addLast(new TlsCheck(), tls.newHandler());
             }
             channel.pipeline().addLast(reader);
             channel.config().setOption(ChannelOption.TCP_NODELAY, true);
@@ -213,7 +216,7 @@ final class Handshake implements FrameReader.Stage {
         Throwable reason = cause.getCause() instanceof SSLException tls ? tls : cause;
         refuse(
                 reason instanceof SSLException
-                        ? "TLS failed; the client must use amqps://: " + Printable.value(reason.getMessage())
+                        ? "TLS failed: " + Printable.value(reason.getMessage())
                         : reason instanceof Refusal ? String.valueOf(reason.getMessage()) : Printable.value(reason));
     }
 
@@ -243,6 +246,21 @@ final class Handshake implements FrameReader.Stage {
         }
         if (check != null) {
             check.cancel(false);
+        }
+    }
+
+    /** The TLS handler would take an AMQP header for the start of a long record, and wait for the rest. */
+    private final class TlsCheck extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            if (bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE) {
+                context.pipeline().remove(this);
+                context.fireChannelRead(bytes);
+            } else {
+                bytes.release();
+                cancel("it does not use TLS, and this port does; use amqps://");
+            }
         }
     }
 

@@ -106,7 +106,7 @@ final class Output {
     }
 
     boolean isWritable() {
-        return unsent < HIGH_WATER;
+        return unsent < HIGH_WATER && channel.isActive();
     }
 
     void onWritable(Runnable task) {

@@ -46,11 +46,23 @@ final class RunningServer implements AmqpServer {
         PublicPort port = server.publicPort;
         if (port != null) {
             port.maintain();
-            long interval = MAINTENANCE_INTERVAL.toMillis();
-            var unused =
-                    server.maintenance.scheduleWithFixedDelay(port::maintain, interval, interval, TimeUnit.MILLISECONDS);
+            server.repeat(port::maintain);
+            server.repeat(new OutageWatch(server.context));
         }
         return server;
+    }
+
+    /** An error, such as a full heap, must not cancel the following runs. */
+    private void repeat(Runnable task) {
+        Runnable guarded = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                context.events().failed("A periodic check of the AMQP server has failed", e);
+            }
+        };
+        long interval = MAINTENANCE_INTERVAL.toMillis();
+        var unused = maintenance.scheduleWithFixedDelay(guarded, interval, interval, TimeUnit.MILLISECONDS);
     }
 
     ServerContext context() {
@@ -119,7 +131,7 @@ final class RunningServer implements AmqpServer {
 
     @Override
     public Optional<String> problem() {
-        return publicPort == null ? Optional.empty() : publicPort.problem();
+        return publicPort == null ? Optional.empty() : publicPort.problem().or(context::outage);
     }
 
     @Override

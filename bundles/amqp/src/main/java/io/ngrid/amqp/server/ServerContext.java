@@ -4,12 +4,14 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.link.Refusal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
+import org.jspecify.annotations.Nullable;
 
 /** What the connections of a server share, and the list of the open ones. Thread-safe. */
 final class ServerContext {
@@ -24,6 +26,7 @@ final class ServerContext {
     private final String containerId = "ngrid-" + UUID.randomUUID();
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
+    private volatile @Nullable String outage;
     private int limited;
 
     ServerContext(AmqpConfig config, Backend backend) {
@@ -79,6 +82,10 @@ final class ServerContext {
             throw revocation();
         }
         if (credential == null) {
+            String reason = outage;
+            if (reason != null) {
+                throw new Refusal(ConnectionError.CONNECTION_FORCED, reason);
+            }
             if (limited >= config.connectionsMax()) {
                 throw new Refusal(
                         AmqpError.RESOURCE_LIMIT_EXCEEDED,
@@ -97,6 +104,24 @@ final class ServerContext {
 
     List<ServerConnection> connections() {
         return List.copyOf(connections);
+    }
+
+    Optional<String> outage() {
+        return Optional.ofNullable(outage);
+    }
+
+    /** Ends and refuses the connections that can use another node. */
+    synchronized void beginOutage(String reason) {
+        outage = reason;
+        for (ServerConnection connection : connections) {
+            if (connection.access().credential() == null) {
+                connection.dismiss(new Refusal(ConnectionError.CONNECTION_FORCED, reason));
+            }
+        }
+    }
+
+    void endOutage() {
+        outage = null;
     }
 
     /** Admits no more connections. */

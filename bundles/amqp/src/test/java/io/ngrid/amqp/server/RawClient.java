@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.testkit.Timeouts;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class RawClient implements AutoCloseable {
         this.socket = socket;
         socket.setSoTimeout((int) Timeouts.HANG.toMillis());
         socket.setTcpNoDelay(true);
-        input = new DataInputStream(socket.getInputStream());
+        input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     }
 
     static SaslInit plain(String user, String password) {
@@ -178,6 +179,21 @@ final class RawClient implements AutoCloseable {
 
     byte[] readHeader() throws IOException {
         return input.readNBytes(8);
+    }
+
+    /** Returns whether input or its end has arrived within a time. */
+    boolean awaitInput(int millis) throws IOException {
+        socket.setSoTimeout(millis);
+        try {
+            input.mark(1);
+            var unused = input.read();
+            input.reset();
+            return true;
+        } catch (java.net.SocketTimeoutException e) {
+            return false;
+        } finally {
+            socket.setSoTimeout((int) Timeouts.HANG.toMillis());
+        }
     }
 
     /** Returns the next performative, or null for a heartbeat. */

@@ -49,6 +49,11 @@ final class ScriptedBackend implements Backend {
     public void unbind(NGridNode node) {}
 
     @Override
+    public boolean canServe() {
+        return true;
+    }
+
+    @Override
     public void close() {}
 
     @Override
