@@ -4,6 +4,7 @@ import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.util.concurrent.FutureTask;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -64,17 +65,20 @@ final class Conversation {
     private static List<byte[]> record(AmqpCluster cluster, int mode, Script script) throws Exception {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), cluster.port(1));
-                var jms = new JmsConnectionFactory(
-                                AmqpCluster.USER, AmqpCluster.PASSWORD, "amqp://127.0.0.1:" + proxy.getLocalPort())
-                        .createConnection();
-                Socket client = proxy.accept()) {
-            Thread up = copy(client, server, sent);
-            var unused = copy(server, client, new ByteArrayOutputStream());
-            jms.start();
-            script.run(jms.createSession(mode));
-            jms.close();
-            up.join();
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), cluster.port(1))) {
+            FutureTask<Boolean> application = new FutureTask<>(() -> {
+                try (var jms = cluster.jms("amqp://127.0.0.1:" + proxy.getLocalPort(), AmqpCluster.USER)) {
+                    script.run(jms.createSession(mode));
+                }
+                return true;
+            });
+            new Thread(application).start();
+            try (Socket client = proxy.accept()) {
+                Thread up = copy(client, server, sent);
+                var unused = copy(server, client, new ByteArrayOutputStream());
+                application.get();
+                up.join();
+            }
         }
         List<byte[]> frames = new ArrayList<>();
         ByteBuffer bytes = ByteBuffer.wrap(sent.toByteArray());

@@ -21,6 +21,7 @@ class ListenerFuzzTest {
         Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-ea",
+                        "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                         "-Xmx96m",
                         "-XX:MaxDirectMemorySize=64m",
                         "-XX:+ExitOnOutOfMemoryError",
@@ -39,7 +40,7 @@ class ListenerFuzzTest {
             String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
             System.out.println(text);
             assertThat(ended && child.exitValue() == 0)
-                    .as(text.substring(Math.max(0, text.length() - 8_000)))
+                    .as(text.substring(Math.max(0, text.length() - 20_000)))
                     .isTrue();
         } finally {
             child.destroyForcibly().waitFor();
