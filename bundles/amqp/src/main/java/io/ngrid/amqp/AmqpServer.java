@@ -25,7 +25,8 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
     void bind(NGridNode node);
 
     /**
-     * Stops using a node, if it is the current one. Connections stay open, and wait for the next node.
+     * Stops using a node, if it is the current one. Connections wait for the next node, at most for
+     * {@link AmqpConfig#outageTimeout()}.
      *
      * @param node the node
      */

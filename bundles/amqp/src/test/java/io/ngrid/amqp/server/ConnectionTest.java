@@ -7,6 +7,7 @@ import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientLink;
+import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.End;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Role;
@@ -111,11 +113,11 @@ class ConnectionTest extends ScriptedServer {
     void answersTheEndOfASessionWhenItsHandlersHaveClosed() throws IOException {
         RawClient client = connect();
         client.producer(0, "slow");
-        client.send(new org.apache.qpid.protonj2.types.transport.End(), RawClient.beginFrame());
+        client.send(new End(), RawClient.beginFrame());
         client.expect(Begin.class);
         assertThat(backend.events).contains("close slow SESSION_ENDED");
         backend.slowClose.complete(null);
-        client.expect(org.apache.qpid.protonj2.types.transport.End.class);
+        client.expect(End.class);
     }
 
     @Test
@@ -159,7 +161,7 @@ class ConnectionTest extends ScriptedServer {
         backend.claim.completeExceptionally(new Refusal(AmqpError.INVALID_FIELD, "taken"));
         String uri = "amqp://127.0.0.1:" + server().port();
         try (var jms = new JmsConnectionFactory(AmqpCluster.USER, AmqpCluster.PASSWORD, uri).createConnection()) {
-            assertThatThrownBy(() -> jms.setClientID("mine")).isInstanceOf(jakarta.jms.InvalidClientIDException.class);
+            assertThatThrownBy(() -> jms.setClientID("mine")).isInstanceOf(InvalidClientIDException.class);
         }
     }
 

@@ -2,9 +2,9 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.testkit.Timeouts;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import java.util.concurrent.FutureTask;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,7 +13,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.qpid.jms.JmsConnectionFactory;
+import java.util.concurrent.FutureTask;
 
 /** Records what Qpid JMS sends to a server. */
 final class Conversation {
@@ -36,7 +36,7 @@ final class Conversation {
                     message.setString("item", "tea");
                     message.setIntProperty("amount", 3);
                     message.setStringProperty("JMSXGroupID", "group");
-                    session.createProducer(queue).send(message, jakarta.jms.DeliveryMode.PERSISTENT, 7, wait);
+                    session.createProducer(queue).send(message, DeliveryMode.PERSISTENT, 7, wait);
                     session.createBrowser(queue).getEnumeration().nextElement();
                     var consumer = session.createConsumer(queue, "amount > 1 AND JMSXGroupID LIKE 'g%'");
                     consumer.receive(wait).acknowledge();

@@ -1,11 +1,17 @@
 package io.ngrid.amqp.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.testkit.Timeouts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +24,14 @@ import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.End;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.LinkError;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class LimitsTest extends ScriptedServer {
     @Test
@@ -134,7 +142,7 @@ class LimitsTest extends ScriptedServer {
     void limitsSessions() throws IOException {
         start(config -> config.sessionsMax(1));
         RawClient client = connect();
-        client.send(new org.apache.qpid.protonj2.types.transport.End(), RawClient.beginFrame());
+        client.send(new End(), RawClient.beginFrame());
         client.skipTo(Begin.class);
         byte[] second = Frames.encode(FrameReader.AMQP, RawClient.beginFrame());
         second[7] = 1;
@@ -184,7 +192,7 @@ class LimitsTest extends ScriptedServer {
         RawClient waiting = socket();
         waiting.write(ServerConnection.AMQP_HEADER);
         LocalLogin login = server().issueLogin("local", Set.of("admin"));
-        track(new RawClient(java.net.URI.create(login.uri()).getPort())).login("local", login.password()).open();
+        track(new RawClient(URI.create(login.uri()).getPort())).login("local", login.password()).open();
         assertThat(server().count(Counter.CONNECTIONS_REFUSED)).isZero();
 
         first.close();
@@ -197,6 +205,23 @@ class LimitsTest extends ScriptedServer {
         start(config -> config.handshakeTimeout(Duration.ofMillis(100)));
         assertThat(socket().rest()).isEmpty();
         assertThat(server().count(Counter.CONNECTIONS_REFUSED)).isEqualTo(1);
+    }
+
+    @Test
+    void makesRoomForWaitingSocketsBeforeTheHandshakeTimeout() throws IOException {
+        assumeTrue(LoggerFactory.getLogger(AmqpServer.class).isWarnEnabled());
+        start(config -> config.handshakesMax(1).handshakeTimeout(Duration.ofSeconds(6)));
+        PrintStream original = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            RawClient silent = socket();
+            socket().startSasl();
+            assertThat(silent.rest()).isEmpty();
+        } finally {
+            System.setErr(original);
+        }
+        assertThat(log.toString(StandardCharsets.UTF_8)).contains("handshakes.max has been reached");
     }
 
     @Test

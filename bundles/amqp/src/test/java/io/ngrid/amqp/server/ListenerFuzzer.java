@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,6 +35,7 @@ import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.End;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
@@ -64,7 +66,7 @@ final class ListenerFuzzer {
     private boolean closed;
 
     private ListenerFuzzer(long seed, int port) throws IOException {
-        random = new Random(new java.util.SplittableRandom(seed).nextLong());
+        random = new Random(new SplittableRandom(seed).nextLong());
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         client = new RawClient(socket);
     }
@@ -216,7 +218,7 @@ final class ListenerFuzzer {
             check(close.getError());
         } else if (frame instanceof Detach detach) {
             check(detach.getError());
-        } else if (frame instanceof org.apache.qpid.protonj2.types.transport.End end) {
+        } else if (frame instanceof End end) {
             check(end.getError());
         } else if (frame instanceof Disposition outcome && outcome.getState() instanceof Rejected rejected) {
             check(Objects.requireNonNull(rejected.getError()));

@@ -8,6 +8,8 @@ import io.ngrid.amqp.LocalLogin;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway.Counter;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -135,7 +137,7 @@ class LoginTest extends ScriptedServer {
         start(config -> config.connectionsMax(1));
         connect();
         LocalLogin login = server().issueLogin("karaf", Set.of("manager"));
-        int port = java.net.URI.create(login.uri()).getPort();
+        int port = URI.create(login.uri()).getPort();
         RawClient local = track(new RawClient(port)).login("karaf", login.password()).open();
         assertThat(server().connections()).extracting(ClientConnection::user).containsExactly(AmqpCluster.USER, "karaf");
         assertThat(server().issueLogin("karaf", Set.of()).password()).isNotEqualTo(login.password());
@@ -157,7 +159,7 @@ class LoginTest extends ScriptedServer {
     @Test
     void aFloodOfFailuresIsLoggedInFewLines() {
         List<String> levels = new ArrayList<>();
-        Logger log = (Logger) java.lang.reflect.Proxy.newProxyInstance(
+        Logger log = (Logger) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
                     levels.add(method.getName());
                     return null;

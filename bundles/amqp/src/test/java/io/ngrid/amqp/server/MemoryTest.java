@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.Role;
@@ -133,7 +134,7 @@ class MemoryTest extends ScriptedServer {
     }
 
     private static Future<?> sendInBackground(RawClient client, int count) {
-        java.util.concurrent.FutureTask<Integer> task = new java.util.concurrent.FutureTask<>(() -> {
+        FutureTask<Integer> task = new FutureTask<>(() -> {
             for (int i = 0; i < count; i++) {
                 client.message(0, MESSAGE, true);
             }

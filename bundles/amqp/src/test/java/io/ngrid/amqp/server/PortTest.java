@@ -10,10 +10,12 @@ import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -122,7 +124,7 @@ class PortTest extends ScriptedServer {
 
     @Test
     void reportsAKeyOfAnotherCertificateAndMissingFiles() throws Exception {
-        byte[] other = java.security.KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded();
+        byte[] other = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded();
         Path key = write("key.pem", "PRIVATE KEY", other);
         Path certificate = directory.resolve("certificate.pem");
         start(config -> config.tlsCertificate(certificate).tlsKey(key));
@@ -146,7 +148,7 @@ class PortTest extends ScriptedServer {
 
     private void loginLocally() throws IOException {
         LocalLogin login = server().issueLogin("local", Set.of("admin"));
-        track(new RawClient(java.net.URI.create(login.uri()).getPort())).login("local", login.password()).open();
+        track(new RawClient(URI.create(login.uri()).getPort())).login("local", login.password()).open();
     }
 
     private RawClient tls(String trusted, @Nullable String own) throws Exception {

@@ -8,6 +8,7 @@ import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ abstract class ScriptedServer {
         return server().context().memory().used();
     }
 
-    static void eventually(java.util.concurrent.Callable<Boolean> condition) {
+    static void eventually(Callable<Boolean> condition) {
         await().atMost(Timeouts.HANG).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 

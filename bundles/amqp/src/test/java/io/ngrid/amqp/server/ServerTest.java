@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.amqp.LocalLogin;
+import io.ngrid.api.ClientGateway;
 import io.ngrid.api.NGridNode;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSException;
@@ -13,6 +14,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +71,9 @@ class ServerTest {
     void aClosedServerDoesNotKeepItsClassLoader() throws Exception {
         try (AmqpCluster cluster = AmqpCluster.start(directory, 1)) {
             WeakReference<ClassLoader> loader = serveInOwnLoader(cluster);
+            // The JDK keeps the last record class for which it has linked each of these methods.
+            record Other(Object value) {}
+            assertThat(new Other("a")).isEqualTo(new Other("a")).hasSameHashCodeAs(new Other("a")).hasToString("Other[value=a]");
             await().atMost(Timeouts.HANG).until(() -> {
                 System.gc();
                 return loader.get() == null;
@@ -103,7 +108,7 @@ class ServerTest {
                 .getMethod("start", NGridNode.class, config.getClass())
                 .invoke(null, cluster.node(1), config);
         try (AutoCloseable server = (AutoCloseable) started) {
-            String uri = "amqp://" + ((io.ngrid.api.ClientGateway) server).endpoint() + "?jms.clientID=loader";
+            String uri = "amqp://" + ((ClientGateway) server).endpoint() + "?jms.clientID=loader";
             roundTrip(cluster.jms(uri, AmqpCluster.USER).createSession(), "orders");
             cluster.closeClients();
         }
@@ -120,7 +125,7 @@ class ServerTest {
             await().atMost(Timeouts.HANG).until(() -> cluster.server(2).connections().size() == 1);
             roundTrip(session, "orders");
             LocalLogin login = cluster.server(2).issueLogin("local", Set.of("admin"));
-            try (RawClient local = new RawClient(java.net.URI.create(login.uri()).getPort())) {
+            try (RawClient local = new RawClient(URI.create(login.uri()).getPort())) {
                 local.login("local", login.password()).open();
 
                 cluster.server(2).unbind(cluster.node(2));
