@@ -433,7 +433,8 @@ public final class AmqpConfig {
         private List<String> tlsCiphers = List.of();
         private long frameSizeMax = 64 << 10;
         private long messageSizeMax = 8 << 20;
-        private long bufferMax = Math.max(64 << 20, Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8));
+        private long bufferMax =
+                Math.max(64 << 20, Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8));
         private int connectionsMax = 4_096;
         private int handshakesMax = 256;
         private int sessionsMax = 1_024;

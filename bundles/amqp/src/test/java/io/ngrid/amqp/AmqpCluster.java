@@ -97,8 +97,7 @@ public final class AmqpCluster implements AutoCloseable {
     }
 
     private static void awaitReady(NGridNode node) {
-        await().atMost(Timeouts.HANG)
-                .until(() -> node.canServe() && node.featureLevel() >= TOPICS_LEVEL);
+        await().atMost(Timeouts.HANG).until(() -> node.canServe() && node.featureLevel() >= TOPICS_LEVEL);
     }
 
     public NGridNode node(int number) {

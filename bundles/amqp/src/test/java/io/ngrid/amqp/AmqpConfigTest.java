@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AmqpConfigTest {
     private static AmqpConfig parse(Map<String, String> settings) {
-        return AmqpConfig.builder().authenticator(Authenticator.of("a", "b")).settings(settings).build();
+        return AmqpConfig.builder()
+                .authenticator(Authenticator.of("a", "b"))
+                .settings(settings)
+                .build();
     }
 
     @Test
@@ -50,9 +53,12 @@ class AmqpConfigTest {
 
     @Test
     void anAddressBeyondLoopbackNeedsTlsOrInsecure() {
-        assertThatThrownBy(() -> parse(Map.of("host", "0.0.0.0"))).hasMessageContainingAll("tls.certificate", "insecure");
-        assertThat(parse(Map.of("host", "0.0.0.0", "insecure", "true")).insecure()).isTrue();
-        assertThat(parse(Map.of("host", "0.0.0.0", "tls.certificate", "a.pem")).tlsCertificate()).isPresent();
+        assertThatThrownBy(() -> parse(Map.of("host", "0.0.0.0")))
+                .hasMessageContainingAll("tls.certificate", "insecure");
+        assertThat(parse(Map.of("host", "0.0.0.0", "insecure", "true")).insecure())
+                .isTrue();
+        assertThat(parse(Map.of("host", "0.0.0.0", "tls.certificate", "a.pem")).tlsCertificate())
+                .isPresent();
     }
 
     @ParameterizedTest

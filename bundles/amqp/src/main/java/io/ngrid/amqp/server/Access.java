@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param credential the {@link LocalLogin} that was used, if any
  */
-record Access(String user, Set<String> roles, AmqpConfig config, @Nullable LocalLogin credential) {
+record Access(
+        String user,
+        Set<String> roles,
+        AmqpConfig config,
+        @Nullable LocalLogin credential) {
     Access {
         roles = Set.copyOf(roles);
     }
@@ -25,7 +29,8 @@ record Access(String user, Set<String> roles, AmqpConfig config, @Nullable Local
     boolean allowsAnything() {
         return roles.stream()
                 .anyMatch(role -> Arrays.stream(Permission.values())
-                        .anyMatch(permission -> !config.patterns(role, permission).isEmpty()));
+                        .anyMatch(
+                                permission -> !config.patterns(role, permission).isEmpty()));
     }
 
     boolean allows(Permission permission, String address) {

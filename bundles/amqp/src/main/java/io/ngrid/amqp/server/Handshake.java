@@ -97,9 +97,7 @@ final class Handshake implements FrameReader.Stage {
         }
         Duration limit = server.config().handshakeTimeout();
         timer = EventLoops.schedule(
-                loop,
-                limit,
-                () -> cancel("it was not opened within handshake.timeout (" + limit.toMillis() + " ms)"));
+                loop, limit, () -> cancel("it was not opened within handshake.timeout (" + limit.toMillis() + " ms)"));
         var unused = loop.register(channel).addListener(registered -> {
             if (!registered.isSuccess()) {
                 end();
@@ -127,7 +125,8 @@ final class Handshake implements FrameReader.Stage {
         } else if (Arrays.equals(header, ServerConnection.AMQP_HEADER)) {
             refuse("it skips SASL; give the client a user name and password");
         } else {
-            refuse("it does not speak AMQP 1.0, but begins with " + HexFormat.of().formatHex(header));
+            refuse("it does not speak AMQP 1.0, but begins with "
+                    + HexFormat.of().formatHex(header));
         }
     }
 
@@ -168,8 +167,8 @@ final class Handshake implements FrameReader.Stage {
             check = result;
             penalized = true;
             String user = parts[1];
-            var unused = result.whenComplete((access, failure) ->
-                    EventLoops.execute(channel.eventLoop(), () -> checked(user, access, failure)));
+            var unused = result.whenComplete(
+                    (access, failure) -> EventLoops.execute(channel.eventLoop(), () -> checked(user, access, failure)));
         }
     }
 
@@ -189,7 +188,8 @@ final class Handshake implements FrameReader.Stage {
             end();
         } else {
             answer(SaslCode.OK);
-            ServerConnection connection = new ServerConnection(server, channel, reader, address, access.get(), this::end);
+            ServerConnection connection =
+                    new ServerConnection(server, channel, reader, address, access.get(), this::end);
             reader.begin(connection, FrameReader.AMQP, server.config().frameSizeMax());
             var unused = channel.closeFuture().addListener(closed -> end());
             reader.resume();

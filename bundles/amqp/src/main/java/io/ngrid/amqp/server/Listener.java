@@ -77,10 +77,12 @@ final class Listener extends ChannelInboundHandlerAdapter {
         Handshake handshake = new Handshake(server, realm, (Channel) accepted);
         EventLoop owner = loops.next();
         handshakes.put(handshake, owner);
-        var unused = handshake.ended().thenRun(() -> EventLoops.execute(loop, () -> {
-            handshakes.remove(handshake);
-            regulate();
-        }));
+        var unused = handshake
+                .ended()
+                .thenRun(() -> EventLoops.execute(loop, () -> {
+                    handshakes.remove(handshake);
+                    regulate();
+                }));
         EventLoops.execute(owner, () -> handshake.start(owner, tls));
         regulate();
     }

@@ -25,7 +25,8 @@ final class OutageWatch implements Runnable {
         if (limit.isZero() || server.backend().canServe()) {
             lastServing = System.nanoTime();
             server.endOutage();
-        } else if (System.nanoTime() - lastServing >= limit.toNanos() && server.outage().isEmpty()) {
+        } else if (System.nanoTime() - lastServing >= limit.toNanos()
+                && server.outage().isEmpty()) {
             String reason = "The node has been stopped or without a quorum for outage.timeout (" + limit.toMillis()
                     + " ms), so AMQP clients must use another node";
             LOG.warn("{}", reason);

@@ -67,9 +67,7 @@ final class Sessions implements EngineHandler {
     void install(Engine engine) {
         // Input passes the pipeline from its last handler to its first, which does not pass it on.
         engine.pipeline().removeFirst().addFirst("limits", this).addFirst("amqp", new ProtonPerformativeHandler());
-        engine.connection()
-                .senderOpenHandler(link -> attached = link)
-                .receiverOpenHandler(link -> attached = link);
+        engine.connection().senderOpenHandler(link -> attached = link).receiverOpenHandler(link -> attached = link);
     }
 
     @Override
@@ -132,7 +130,8 @@ final class Sessions implements EngineHandler {
                 .whenComplete((result, failure) -> {
                     unansweredEnds--;
                     ending.forEach(links::remove);
-                    connection.write(() -> session.setCondition(failure == null ? null : Refusal.of(failure).error())
+                    connection.write(() -> session.setCondition(
+                                    failure == null ? null : Refusal.of(failure).error())
                             .close());
                 });
     }
@@ -200,7 +199,8 @@ final class Sessions implements EngineHandler {
     /** The engine's session remembers a delivery whose first transfer was unsettled, until it sees a disposition. */
     private void forget(long deliveryId, int channel) {
         ProtonConnection engine = (ProtonConnection) connection.connection();
-        Disposition settled = new Disposition().setRole(Role.SENDER).setFirst(deliveryId).setSettled(true);
+        Disposition settled =
+                new Disposition().setRole(Role.SENDER).setFirst(deliveryId).setSettled(true);
         engine.handleDisposition(settled, null, channel, engine.getEngine());
     }
 
@@ -212,7 +212,10 @@ final class Sessions implements EngineHandler {
     }
 
     List<ClientLink> describe() {
-        return List.copyOf(links).stream().map(ServerLink::describe).filter(Objects::nonNull).toList();
+        return List.copyOf(links).stream()
+                .map(ServerLink::describe)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private SessionLinks session(int channel) {

@@ -70,12 +70,21 @@ final class TlsFiles {
 
     TlsFiles(AmqpConfig config) throws IOException {
         certificate = Content.read("tls.certificate", config.tlsCertificate().orElseThrow());
-        key = config.tlsKey().isPresent() ? Content.read("tls.key", config.tlsKey().get()) : certificate;
-        trusted = config.tlsTrusted().isPresent() ? Content.read("tls.trusted", config.tlsTrusted().get()) : null;
+        key = config.tlsKey().isPresent()
+                ? Content.read("tls.key", config.tlsKey().get())
+                : certificate;
+        trusted = config.tlsTrusted().isPresent()
+                ? Content.read("tls.trusted", config.tlsTrusted().get())
+                : null;
         byte[] secret = config.tlsPasswordFile().isPresent()
-                ? Content.read("tls.password.file", config.tlsPasswordFile().get()).bytes()
+                ? Content.read("tls.password.file", config.tlsPasswordFile().get())
+                        .bytes()
                 : new byte[0];
-        password = new String(secret, StandardCharsets.UTF_8).lines().findFirst().orElse("").toCharArray();
+        password = new String(secret, StandardCharsets.UTF_8)
+                .lines()
+                .findFirst()
+                .orElse("")
+                .toCharArray();
     }
 
     boolean isSameAs(TlsFiles other) {
@@ -91,7 +100,9 @@ final class TlsFiles {
                 : keyEntry(certificate).getCertificateChain());
         PublicKey certified = chain[0].getPublicKey();
         return key.parse(() -> {
-            PrivateKey found = Pem.isPem(key.text) ? Pem.key(key.text, certified) : keyEntry(key).getPrivateKey();
+            PrivateKey found = Pem.isPem(key.text)
+                    ? Pem.key(key.text, certified)
+                    : keyEntry(key).getPrivateKey();
             requirePair(found, certified);
             return new KeyStore.PrivateKeyEntry(found, chain);
         });

@@ -35,7 +35,8 @@ class AccessTest {
     @Test
     void rolesAddUpAndARefusalNamesTheKey() {
         AmqpConfig config = AmqpCluster.config()
-                .settings(Map.of("role.Shop.send", "orders.*, a/b", "role.audit.consume", "*", "role.admin.create", "none"))
+                .settings(Map.of(
+                        "role.Shop.send", "orders.*, a/b", "role.audit.consume", "*", "role.admin.create", "none"))
                 .build();
         Access access = new Access("ann", Set.of("SHOP", "audit"), config, null);
         assertThat(access.allows(Permission.SEND, "a/b")).isTrue();

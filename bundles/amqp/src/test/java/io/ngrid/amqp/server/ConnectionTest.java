@@ -192,7 +192,8 @@ class ConnectionTest extends ScriptedServer {
                 RawClient.attachFrame(0, "orders", Role.SENDER));
         client.skipTo(Flow.class);
         ClientConnection seen = server().connections().get(0);
-        assertThat(List.of(seen.clientId(), seen.user(), seen.product())).containsExactly("raw", AmqpCluster.USER, "Raw 1");
+        assertThat(List.of(seen.clientId(), seen.user(), seen.product()))
+                .containsExactly("raw", AmqpCluster.USER, "Raw 1");
         eventually(() -> seen.links().stream().map(ClientLink::address).toList().equals(List.of("orders")));
 
         seen.close("maintenance" + ".".repeat(900));

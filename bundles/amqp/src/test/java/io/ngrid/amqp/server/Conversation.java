@@ -95,7 +95,9 @@ final class Conversation {
             byte[] buffer = new byte[4_096];
             try {
                 to.setTcpNoDelay(true);
-                for (int n = from.getInputStream().read(buffer); n > 0; n = from.getInputStream().read(buffer)) {
+                for (int n = from.getInputStream().read(buffer);
+                        n > 0;
+                        n = from.getInputStream().read(buffer)) {
                     record.write(buffer, 0, n);
                     to.getOutputStream().write(buffer, 0, n);
                 }

@@ -192,7 +192,9 @@ class LimitsTest extends ScriptedServer {
         RawClient waiting = socket();
         waiting.write(ServerConnection.AMQP_HEADER);
         LocalLogin login = server().issueLogin("local", Set.of("admin"));
-        track(new RawClient(URI.create(login.uri()).getPort())).login("local", login.password()).open();
+        track(new RawClient(URI.create(login.uri()).getPort()))
+                .login("local", login.password())
+                .open();
         assertThat(server().count(Counter.CONNECTIONS_REFUSED)).isZero();
 
         first.close();

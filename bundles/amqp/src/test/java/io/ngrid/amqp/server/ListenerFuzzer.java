@@ -251,7 +251,11 @@ final class ListenerFuzzer {
             case 2 -> frame = splice(frame, at, new byte[random.nextInt(60_000)], at); // nested descriptors
             case 3 -> frame = splice(frame, at, HexFormat.of().parseHex("f0000000057fffffff40"), at);
             case 4 -> frame = others.get(OPEN + random.nextInt(others.size() - OPEN));
-            case 5 -> frame = ByteBuffer.allocate(2 * frame.length).put(original).put(original).array();
+            case 5 ->
+                frame = ByteBuffer.allocate(2 * frame.length)
+                        .put(original)
+                        .put(original)
+                        .array();
             case 6 -> frame = RawClient.frame(frame[5]);
             case 7, 8 -> frame[at] = (byte) CODES[random.nextInt(CODES.length)];
             default -> frame[at] ^= (byte) (1 << random.nextInt(8));

@@ -91,7 +91,8 @@ class LoginTest extends ScriptedServer {
         RawClient client = socket().startSasl();
         client.write(Frames.encode(FrameReader.SASL, new SaslInit().setMechanism(Symbol.valueOf("PLAIN"))));
         client.expect(SaslChallenge.class);
-        ProtonBuffer credentials = RawClient.plain(AmqpCluster.USER, AmqpCluster.PASSWORD).getInitialResponse();
+        ProtonBuffer credentials =
+                RawClient.plain(AmqpCluster.USER, AmqpCluster.PASSWORD).getInitialResponse();
         assertThat(client.sasl(new SaslResponse().setResponse(credentials))).isEqualTo(SaslCode.OK);
     }
 
@@ -138,8 +139,11 @@ class LoginTest extends ScriptedServer {
         connect();
         LocalLogin login = server().issueLogin("karaf", Set.of("manager"));
         int port = URI.create(login.uri()).getPort();
-        RawClient local = track(new RawClient(port)).login("karaf", login.password()).open();
-        assertThat(server().connections()).extracting(ClientConnection::user).containsExactly(AmqpCluster.USER, "karaf");
+        RawClient local =
+                track(new RawClient(port)).login("karaf", login.password()).open();
+        assertThat(server().connections())
+                .extracting(ClientConnection::user)
+                .containsExactly(AmqpCluster.USER, "karaf");
         assertThat(server().issueLogin("karaf", Set.of()).password()).isNotEqualTo(login.password());
         track(new RawClient(port)).login();
         byte[] init = Frames.encode(FrameReader.SASL, RawClient.plain("karaf", login.password()));

@@ -46,11 +46,17 @@ class PortTest extends ScriptedServer {
         Files.writeString(stores.resolve("password"), "changeit\n");
         for (String algorithm : List.of("EC", "RSA")) {
             List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+            command.add(
+                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
             command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-alias", "key", "-dname", "CN=test"));
             command.addAll(List.of("-keyalg", algorithm, "-keysize", algorithm.equals("EC") ? "256" : "2048"));
-            command.addAll(List.of("-storepass", "changeit", "-keystore", stores.resolve(algorithm).toString()));
-            Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
+            command.addAll(List.of(
+                    "-storepass",
+                    "changeit",
+                    "-keystore",
+                    stores.resolve(algorithm).toString()));
+            Process keytool =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(keytool.waitFor()).as(output).isZero();
         }
@@ -124,7 +130,10 @@ class PortTest extends ScriptedServer {
 
     @Test
     void reportsAKeyOfAnotherCertificateAndMissingFiles() throws Exception {
-        byte[] other = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded();
+        byte[] other = KeyPairGenerator.getInstance("EC")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
         Path key = write("key.pem", "PRIVATE KEY", other);
         Path certificate = directory.resolve("certificate.pem");
         start(config -> config.tlsCertificate(certificate).tlsKey(key));
@@ -148,7 +157,9 @@ class PortTest extends ScriptedServer {
 
     private void loginLocally() throws IOException {
         LocalLogin login = server().issueLogin("local", Set.of("admin"));
-        track(new RawClient(URI.create(login.uri()).getPort())).login("local", login.password()).open();
+        track(new RawClient(URI.create(login.uri()).getPort()))
+                .login("local", login.password())
+                .open();
     }
 
     private RawClient tls(String trusted, @Nullable String own) throws Exception {

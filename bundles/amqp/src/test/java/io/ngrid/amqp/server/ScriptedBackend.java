@@ -94,7 +94,8 @@ final class ScriptedBackend implements Backend {
             case "fail-attach" -> throw new IllegalStateException("broken attach");
             case "refused" -> client.refuse(link, new Refusal(AmqpError.NOT_FOUND, "no such thing"));
             case "pending" -> {}
-            default -> link.setSource(link.getRemoteSource()).setTarget(new Target()).open();
+            default ->
+                link.setSource(link.getRemoteSource()).setTarget(new Target()).open();
         }
         if (name.equals("fail-task")) {
             client.loop(link).execute(() -> fail("broken task"));

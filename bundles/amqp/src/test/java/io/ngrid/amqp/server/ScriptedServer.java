@@ -50,7 +50,10 @@ abstract class ScriptedServer {
     }
 
     static void eventually(Callable<Boolean> condition) {
-        await().atMost(Timeouts.HANG).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(condition);
+        await().atMost(Timeouts.HANG)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .until(condition);
     }
 
     /** Every test also shows that its connections leave nothing behind. */

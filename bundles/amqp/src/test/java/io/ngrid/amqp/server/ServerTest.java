@@ -73,7 +73,10 @@ class ServerTest {
             WeakReference<ClassLoader> loader = serveInOwnLoader(cluster);
             // The JDK keeps the last record class for which it has linked each of these methods.
             record Other(Object value) {}
-            assertThat(new Other("a")).isEqualTo(new Other("a")).hasSameHashCodeAs(new Other("a")).hasToString("Other[value=a]");
+            assertThat(new Other("a"))
+                    .isEqualTo(new Other("a"))
+                    .hasSameHashCodeAs(new Other("a"))
+                    .hasToString("Other[value=a]");
             await().atMost(Timeouts.HANG).until(() -> {
                 System.gc();
                 return loader.get() == null;
@@ -102,7 +105,9 @@ class ServerTest {
                 }
             }
         };
-        Object builder = loader.loadClass(AmqpCluster.class.getName()).getMethod("config").invoke(null);
+        Object builder = loader.loadClass(AmqpCluster.class.getName())
+                .getMethod("config")
+                .invoke(null);
         Object config = builder.getClass().getMethod("build").invoke(builder);
         Object started = loader.loadClass(AmqpServers.class.getName())
                 .getMethod("start", NGridNode.class, config.getClass())
@@ -119,10 +124,12 @@ class ServerTest {
     void failoverClientsLeaveAServerThatClosesOrWhoseNodeIsAway() throws Exception {
         try (AmqpCluster cluster =
                 AmqpCluster.start(directory, 3, server -> server.outageTimeout(Duration.ofSeconds(2)))) {
-            Session session = cluster.jms(cluster.failoverUri(1, 2, 3), AmqpCluster.USER).createSession();
+            Session session =
+                    cluster.jms(cluster.failoverUri(1, 2, 3), AmqpCluster.USER).createSession();
             roundTrip(session, "orders");
             cluster.server(1).close();
-            await().atMost(Timeouts.HANG).until(() -> cluster.server(2).connections().size() == 1);
+            await().atMost(Timeouts.HANG)
+                    .until(() -> cluster.server(2).connections().size() == 1);
             roundTrip(session, "orders");
             LocalLogin login = cluster.server(2).issueLogin("local", Set.of("admin"));
             try (RawClient local = new RawClient(URI.create(login.uri()).getPort())) {
@@ -130,7 +137,8 @@ class ServerTest {
 
                 cluster.server(2).unbind(cluster.node(2));
 
-                await().atMost(Timeouts.HANG).until(() -> cluster.server(3).connections().size() == 1);
+                await().atMost(Timeouts.HANG)
+                        .until(() -> cluster.server(3).connections().size() == 1);
                 roundTrip(session, "orders");
                 local.ping();
             }
@@ -138,7 +146,8 @@ class ServerTest {
             assertThatThrownBy(() -> cluster.jms(2)).hasMessageContaining("outage.timeout");
 
             cluster.server(2).bind(cluster.node(2));
-            await().atMost(Timeouts.HANG).until(() -> cluster.server(2).problem().isEmpty());
+            await().atMost(Timeouts.HANG)
+                    .until(() -> cluster.server(2).problem().isEmpty());
             roundTrip(cluster.jms(2).createSession(), "orders");
         }
     }
@@ -149,7 +158,8 @@ class ServerTest {
         try (var producer = session.createProducer(queue);
                 var consumer = session.createConsumer(queue)) {
             producer.send(session.createTextMessage(text));
-            assertThat(consumer.receive(Timeouts.HANG.toMillis()).getBody(String.class)).isEqualTo(text);
+            assertThat(consumer.receive(Timeouts.HANG.toMillis()).getBody(String.class))
+                    .isEqualTo(text);
         }
     }
 }

@@ -26,7 +26,9 @@ class ValueGuardTest {
     })
     void refusesDeclarationsThatTheContentDoesNotMatch(String hex, String reason) {
         byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
-        assertThatThrownBy(() -> ValueGuard.check(bytes, 0)).isInstanceOf(Refusal.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> ValueGuard.check(bytes, 0))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
