@@ -1,0 +1,227 @@
+package io.ngrid.amqp.destination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.Permission;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import jakarta.jms.Connection;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.jms.ResourceAllocationException;
+import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Addresses, roles and temporary destinations, with real clients on three nodes. */
+@Tag("slow")
+@Timeout(120)
+class DestinationsTest extends ClientsOnThreeNodes {
+    @Test
+    void createsQueuesAndTopicsOnFirstUse() throws Exception {
+        Session sender = session(0, null);
+        Session receiver = session(1, null);
+        MessageConsumer subscriber = receiver.createConsumer(receiver.createTopic("first/use"));
+        send(sender, sender.createQueue("first/use"), "queued");
+        send(sender, sender.createTopic("first/use"), "published");
+        assertThat(text(subscriber)).isEqualTo("published");
+        assertThat(text(receiver.createConsumer(receiver.createQueue("first/use")))).isEqualTo("queued");
+        assertThat(settings("first_x2F_use").orElseThrow().codec()).isEqualTo("amqp");
+    }
+
+    @Test
+    void usesTheCodecOfAQueueThatAnotherNodeHasJustCreated() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            Session session = session(i, null);
+            String name = "native" + i;
+            node((i + 1) % 3).createQueue(QueueSettings.of(name, "string").withCapacity(10));
+            send(session, session.createQueue(name), "text");
+            assertThat(node(0).queue(name, Codecs.string()).poll()).isEqualTo("text");
+        }
+    }
+
+    @Test
+    void resolvesAnAddressWithoutAKind() throws Exception {
+        DistributedQueue<String> onlyTopic = node(0).topic("bare", Codecs.string()).subscribe("s", HeaderFilter.ALL);
+        DistributedQueue<String> bothTopic = node(0).topic("both", Codecs.string()).subscribe("s", HeaderFilter.ALL);
+        node(0).createQueue(QueueSettings.of("both", "string"));
+        var connection = cluster.proton(2);
+            for (String address : List.of("bare", "both", "topic:both", "topic://both")) {
+                connection.openSender(address).send(org.apache.qpid.protonj2.client.Message.create(address)).awaitAccepted();
+            }
+            var replies = connection.openDynamicReceiver();
+            connection.openSender(replies.address()).send(org.apache.qpid.protonj2.client.Message.create("reply")).awaitAccepted();
+            assertThat(replies.receive(30, TimeUnit.SECONDS).message().body()).isEqualTo("reply");
+        assertThat(onlyTopic).containsExactly("bare");
+        assertThat(node(0).queue("both", Codecs.string())).containsExactly("both");
+        assertThat(bothTopic).containsExactly("topic:both", "topic://both");
+    }
+
+    @Test
+    void refusesADeletedQueueUntilItIsCreatedAgain() throws Exception {
+        Session session = session(1, null);
+        Queue queue = session.createQueue("deleted");
+        MessageProducer open = session.createProducer(queue);
+        node(0).deleteQueue("deleted", true);
+        assertThatThrownBy(() -> session.createProducer(queue))
+                .isInstanceOf(InvalidDestinationException.class)
+                .hasMessageContaining("was deleted")
+                .hasMessageContaining("ngrid:queue-create");
+        assertThatThrownBy(() -> open.send(session.createTextMessage("lost"))).hasMessageContaining("ngrid:queue-create");
+        node(2).createQueue(QueueSettings.of("deleted", "string"));
+        send(session, queue, "again");
+        assertThat(text(session.createConsumer(queue))).isEqualTo("again");
+    }
+
+    @Test
+    void rolesApplyToEveryNameOfTheSameMessages() throws Exception {
+        AmqpServer guarded = extraServer(node(1), config -> {
+            for (Permission permission : List.of(Permission.SEND, Permission.CONSUME)) {
+                config.role("guest", permission, "secret.*", "secret_*", "open*", "ngrid.*");
+            }
+        });
+        Session admin = session(0, null);
+        send(admin, admin.createQueue("secret"), "s");
+        send(admin, admin.createQueue("secret/eu"), "s");
+        send(admin, admin.createQueue("open"), "o");
+        node(0).createQueue(QueueSettings.of("hidden", "amqp").with(DeliverySettings.UNSET.withDeadLetters("open.letters")));
+        admin.createSharedDurableConsumer(admin.createTopic("secret"), "copy").close();
+        admin.createConsumer(admin.createTopic("secret"));
+        String temporary = node(0).topic("secret", new RawCodec("amqp")).subscriptions().stream()
+                .map(QueueSettings::name)
+                .filter(Names::isTemporary)
+                .findFirst()
+                .orElseThrow();
+
+        Session guest = connect("amqp://127.0.0.1:" + guarded.port(), "guest", null).createSession();
+        assertThat(text(guest.createConsumer(guest.createQueue("open")))).isEqualTo("o");
+        guest.createConsumer(guest.createQueue("open.dlq"));
+        for (String alias : List.of(
+                "secret", "secret.dlq", "secret_x2F_eu", "secret.copy", "secret.copy.dlq", "open.letters", temporary, "open.new")) {
+            Queue queue = guest.createQueue(alias);
+            assertThatThrownBy(() -> guest.createConsumer(queue), alias).isInstanceOf(JMSSecurityException.class);
+            assertThatThrownBy(() -> guest.createProducer(queue), alias).isInstanceOf(JMSException.class);
+            assertThatThrownBy(() -> guest.createProducer(null).send(queue, guest.createMessage()), alias)
+                    .isInstanceOf(JMSException.class);
+        }
+        assertThatThrownBy(() -> guest.createConsumer(guest.createTopic(TemporaryTopics.CARRIER)))
+                .hasMessageContaining("reserved");
+        assertThatThrownBy(() -> guest.unsubscribe("copy")).isInstanceOf(JMSSecurityException.class);
+        assertThatThrownBy(() -> guest.createSharedDurableConsumer(guest.createTopic("open"), "copy"))
+                .isInstanceOf(JMSSecurityException.class);
+        assertThat(settings("secret.copy")).isPresent();
+        assertThat(settings("open.new")).isEmpty();
+
+        TemporaryQueue replies = admin.createTemporaryQueue();
+        send(guest, guest.createQueue(replies.getQueueName()), "reply");
+        assertThat(text(admin.createConsumer(replies))).isEqualTo("reply");
+    }
+
+    @Test
+    void anAnonymousProducerReachesMoreQueuesThanAreCached() throws Exception {
+        Session session = session(2, null);
+        MessageProducer producer = session.createProducer(null);
+        for (int i = 0; i <= 260; i++) {
+            producer.send(session.createQueue("many" + i % 260), session.createTextMessage("m"));
+        }
+        assertThat(node(0).queue("many0", new RawCodec("amqp"))).hasSize(2);
+    }
+
+    @Test
+    void onlyItsConnectionConsumesATemporaryQueueWhichEndsWithIt() throws Exception {
+        Connection owner = connect(0, null);
+        Session session = owner.createSession();
+        TemporaryQueue deleted = session.createTemporaryQueue();
+        TemporaryQueue kept = session.createTemporaryQueue();
+        Session other = session(1, null);
+        send(other, other.createQueue(kept.getQueueName()), "reply");
+        for (Session foreign : List.of(other, session(0, null))) {
+            assertThatThrownBy(() -> foreign.createConsumer(foreign.createQueue(kept.getQueueName())))
+                    .isInstanceOf(JMSSecurityException.class);
+        }
+        assertThat(text(session.createConsumer(kept))).isEqualTo("reply");
+
+        deleted.delete();
+        assertThatThrownBy(() -> other.createProducer(other.createQueue(deleted.getQueueName())))
+                .isInstanceOf(InvalidDestinationException.class);
+        owner.close();
+        assertThat(settings(kept.getQueueName())).isEmpty();
+    }
+
+    @Test
+    void temporaryTopicsAreSeparateAndReachEveryConsumer() throws Exception {
+        Session owner = session(0, null);
+        TemporaryTopic first = owner.createTemporaryTopic();
+        TemporaryTopic second = owner.createTemporaryTopic();
+        MessageConsumer all = owner.createConsumer(first);
+        MessageConsumer some = owner.createConsumer(first, "text = 'b'");
+        MessageConsumer separate = owner.createConsumer(second);
+        Session other = session(2, null);
+        send(other, other.createTopic(first.getTopicName()), "a", "b");
+        send(other, other.createTopic(second.getTopicName()), "c");
+        assertThat(List.of(text(all), text(all), text(some), text(separate))).containsExactly("a", "b", "b", "c");
+        assertThatThrownBy(() -> other.createConsumer(other.createTopic(first.getTopicName())))
+                .isInstanceOf(JMSSecurityException.class);
+        separate.close();
+        second.delete();
+        assertThatThrownBy(() -> other.createProducer(other.createTopic(second.getTopicName())))
+                .isInstanceOf(InvalidDestinationException.class);
+    }
+
+    @Test
+    void limitsTheTemporaryDestinationsOfAConnection() throws Exception {
+        Session session = connect(url(extraServer(node(0), config -> config.temporaryMax(2))), "admin", null).createSession();
+        TemporaryQueue first = session.createTemporaryQueue();
+        session.createConsumer(session.createTopic("limited"));
+        assertThatThrownBy(session::createTemporaryTopic)
+                .isInstanceOf(ResourceAllocationException.class)
+                .hasMessageContaining("temporary.max");
+        first.delete();
+        session.createTemporaryTopic();
+    }
+
+    @Test
+    void endsTheConnectionThatHasLostATemporaryQueue() throws Exception {
+        Connection connection = connect(1, null);
+        CompletableFuture<JMSException> failure = new CompletableFuture<>();
+        connection.setExceptionListener(failure::complete);
+        node(0).deleteQueue(connection.createSession().createTemporaryQueue().getQueueName(), true);
+        assertThat(failure.get()).hasMessageContaining("messages are lost").hasMessageContaining("amqp:connection:forced");
+    }
+
+    @Test
+    void refusesLinksAndClientIdsBelowFeatureLevelTen() throws Exception {
+        NGridNode old = (NGridNode) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NGridNode.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "featureLevel" -> 9;
+                    case "equals" -> proxy == arguments[0];
+                    default -> method.invoke(node(0), arguments);
+                });
+        String url = url(extraServer(old, config -> {}));
+        Session session = connect(url, "admin", null).createSession();
+        assertThatThrownBy(() -> session.createProducer(session.createQueue("early"))).hasMessageContaining("feature level 9");
+        assertThatThrownBy(session::createTemporaryQueue).hasMessageContaining("ngrid:upgrade");
+        assertThatThrownBy(() -> connect(url, "admin", "early")).hasMessageContaining("feature level 9");
+        assertThat(settings("early")).isEmpty();
+    }
+}
