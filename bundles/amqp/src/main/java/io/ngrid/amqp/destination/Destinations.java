@@ -49,7 +49,6 @@ public final class Destinations {
 
     private final Directory directory;
     private final Client client;
-    private final String origin;
     private final Resolver resolver;
     private final Temporaries temporaries;
     private final Feeds feeds;
@@ -61,10 +60,9 @@ public final class Destinations {
     Destinations(Directory directory, Client client) {
         this.directory = directory;
         this.client = client;
-        this.origin = Digest.of(client.containerId());
         this.resolver = new Resolver(client);
         this.temporaries = new Temporaries(directory.grid, client);
-        this.feeds = new Feeds(directory, client, resolver, temporaries, origin);
+        this.feeds = new Feeds(directory, client, resolver, temporaries);
         this.connection = new Holdings(directory.grid);
     }
 
@@ -236,7 +234,7 @@ public final class Destinations {
     }
 
     private Target resolve(NGridNode node, Address address) {
-        return new ResolvedTarget(directory, client, address.text(), resolver.resolve(node, address, Permission.SEND), origin);
+        return new ResolvedTarget(directory, client, address.text(), resolver.resolve(node, address, Permission.SEND));
     }
 
     private static void answer(Sender link, Attach attach, Source source) {

@@ -22,14 +22,14 @@ final class Feeds {
     private final Resolver resolver;
     private final Temporaries temporaries;
     private final DurableSubscriptions durables;
-    private final String origin;
+    private final Client client;
 
-    Feeds(Directory directory, Client client, Resolver resolver, Temporaries temporaries, String origin) {
+    Feeds(Directory directory, Client client, Resolver resolver, Temporaries temporaries) {
         this.directory = directory;
         this.resolver = resolver;
         this.temporaries = temporaries;
         this.durables = new DurableSubscriptions(client);
-        this.origin = origin;
+        this.client = client;
     }
 
     /** A feed, and whether its address is that of a topic. */
@@ -62,9 +62,7 @@ final class Feeds {
     private Feed read(Attach attach, String address, QueueSettings queue, SourceRequest request) {
         Selector stored = directory.selectors.of(queue);
         Selector asked = request.selector();
-        Selector selector = stored.isAll()
-                ? asked
-                : asked.isAll() ? stored : Selector.parse("(" + stored.text() + ") AND (" + asked.text() + ")");
+        Selector selector = stored.isAll() ? asked : stored.and(asked);
         QueueFeed.Mode mode = request.copying()
                 ? QueueFeed.Mode.BROWSING
                 : asked.isAll() && !stored.isAll() ? QueueFeed.Mode.DISCARDING : QueueFeed.Mode.SELECTING;
@@ -72,7 +70,7 @@ final class Feeds {
     }
 
     private CompletableFuture<Feed> subscribe(Attach attach, String address, QueueSettings topic, SourceRequest request) {
-        Selector selector = request.noLocal() ? request.selector().excluding(origin) : request.selector();
+        Selector selector = request.noLocal() ? request.selector().excluding(client.containerId()) : request.selector();
         SubscriptionId id = request.subscription();
         String terms = terms(request.shared(), topic.name(), selector);
         if (id != null && id.durable()) {

@@ -16,15 +16,12 @@ final class ResolvedTarget implements Target {
     private final Client client;
     private final String address;
     private final QueueSettings resolved;
-    private final String origin;
 
-    /** @param origin identifies the client for subscriptions with {@code noLocal} */
-    ResolvedTarget(Directory directory, Client client, String address, QueueSettings resolved, String origin) {
+    ResolvedTarget(Directory directory, Client client, String address, QueueSettings resolved) {
         this.directory = directory;
         this.client = client;
         this.address = address;
         this.resolved = resolved;
-        this.origin = origin;
     }
 
     @Override
@@ -50,14 +47,14 @@ final class ResolvedTarget implements Target {
                 ? Messages.AMQP
                 : node.queueSettings(resolved.name()).orElse(resolved).codec();
         Messages.Element element =
-                Messages.toElement(message, codec, client.config().deduplicateByMessageId(), isTopic() ? origin : null);
+                Messages.toElement(message, codec, client.config().deduplicateByMessageId(), isTopic() ? client.containerId() : null);
         OfferOptions options = element.options().withDuplicateOmitted();
         if (temporaryTopic) {
             return new AtomicPart.OfferWithOptions(
                     Names.ofTopic(TemporaryTopics.CARRIER), element.payload(), TemporaryTopics.addressed(options, name()));
         }
         if (isTopic()) {
-            options = options.withUnmatchedSelectors(directory.selectors.unmatched(node, name(), () -> message));
+            options = options.withUnmatchedSelectors(directory.selectors.unmatched(node, name(), message.from(client.containerId())));
         }
         return new AtomicPart.OfferWithOptions(resolved.name(), element.payload(), options);
     }

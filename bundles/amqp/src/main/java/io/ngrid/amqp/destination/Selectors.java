@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** The parsed selectors of subscriptions. Thread-safe. */
@@ -63,12 +62,12 @@ final class Selectors {
     }
 
     /** Returns the selectors of a topic's subscriptions that a message does not match. Each is evaluated once. */
-    Set<String> unmatched(NGridNode node, String topic, Supplier<Message> message) {
+    Set<String> unmatched(NGridNode node, String topic, Message message) {
         Set<String> seen = new HashSet<>();
         Set<String> unmatched = new HashSet<>();
         for (QueueSettings subscription : Catalog.subscriptions(node, topic)) {
             String text = Catalog.selector(subscription).orElse(NONE);
-            if (!text.equals(NONE) && seen.add(text) && !of(subscription).matches(message.get())) {
+            if (!text.equals(NONE) && seen.add(text) && !of(subscription).matches(message)) {
                 unmatched.add(text);
             }
         }

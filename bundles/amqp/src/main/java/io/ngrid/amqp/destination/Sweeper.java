@@ -28,6 +28,9 @@ final class Sweeper implements AutoCloseable {
     private static final long DISCOVERY_MILLIS = 1_000;
     private static final long TIDY_SECONDS = 30;
 
+    /** Each attempt to take the lock is a write. */
+    private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Grid grid;
     private final Selectors selectors;
     private final Claims claims;
@@ -37,6 +40,7 @@ final class Sweeper implements AutoCloseable {
     private Map<QueueSettings, Sweep> sweeps = Map.of();
     private @Nullable NGridNode lockNode;
     private @Nullable HeldLock lock;
+    private long nextAttempt = System.nanoTime();
 
     private volatile boolean closed;
 
@@ -85,10 +89,14 @@ final class Sweeper implements AutoCloseable {
                 .flatMap(topic -> Catalog.subscriptions(node, topic.name()).stream())
                 .filter(queue -> !selectors.of(queue).isAll())
                 .toList();
+        if (selective.isEmpty()) {
+            nextAttempt = System.nanoTime();
+        }
         if (lock != null && (selective.isEmpty() || !lock.isHeld() || !node.equals(lockNode))) {
             resign();
         }
-        if (lock == null && !selective.isEmpty()) {
+        if (lock == null && !selective.isEmpty() && System.nanoTime() - nextAttempt >= 0) {
+            nextAttempt = System.nanoTime() + ATTEMPT_NANOS;
             lock = node.lock(LOCK).tryAcquire().orElse(null);
             lockNode = node;
         }

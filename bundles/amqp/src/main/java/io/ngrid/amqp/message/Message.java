@@ -96,6 +96,11 @@ public final class Message {
         return expired;
     }
 
+    /** Returns this message as selectors will see it once it has been stored with an origin. */
+    public Message from(String sender) {
+        return new Message(sections, Digests.of(sender), untyped, expired);
+    }
+
     /** The {@linkplain Digests#of digest} of the origin with which the message was stored, if any. */
     public @Nullable UUID origin() {
         return origin;

@@ -75,6 +75,18 @@ public final class Selector {
         return new Selector(condition, term, costly, Digests.of(origin));
     }
 
+    /**
+     * Returns a selector that also requires the condition of another one.
+     *
+     * @throws Refusal if the two together exceed a limit
+     */
+    public Selector and(Selector other) {
+        Selector both = condition.isEmpty() || other.condition.isEmpty()
+                ? parse(condition + other.condition)
+                : parse("(" + condition + ") AND (" + other.condition + ")");
+        return new Selector(both.condition, both.term, both.costly, excluded != null ? excluded : other.excluded);
+    }
+
     /** Whether the condition is true, as opposed to false or unknown. Never throws. */
     public boolean matches(Message message) {
         return (excluded == null || !excluded.equals(message.origin()))

@@ -178,7 +178,9 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         Session other = session(2, null);
         send(other, topic, "yes", "no", "no");
         send(own, topic, "yes", "yes");
-        assertThat(size(subscriptions("excluded").get(0))).isEqualTo(1);
+        QueueSettings queue = subscriptions("excluded").get(0);
+        assertThat(size(queue)).isEqualTo(1);
+        assertThat(text(other.createConsumer(other.createQueue(queue.name()), "text LIKE 'y%'"))).isEqualTo("yes");
     }
 
     @Test
