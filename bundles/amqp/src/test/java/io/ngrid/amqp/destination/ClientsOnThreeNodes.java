@@ -65,7 +65,7 @@ abstract class ClientsOnThreeNodes {
     }
 
     AmqpServer extraServer(NGridNode node, Consumer<AmqpConfig.Builder> settings) {
-        AmqpConfig.Builder config = AmqpCluster.config();
+        AmqpConfig.Builder config = AmqpCluster.config().outageTimeout(Duration.ZERO);
         settings.accept(config);
         AmqpServer server = AmqpServers.start(node, config.build());
         extraServers.add(server);
