@@ -35,7 +35,7 @@ record Address(String text, Kind kind) {
             return new Address(text, Kind.TEMPORARY);
         }
         if (stated == Kind.TEMPORARY) {
-            throw new Refusal(AmqpError.NOT_FOUND, "There is no temporary destination " + Printable.value(text) + "." );
+            throw new Refusal(AmqpError.NOT_FOUND, "There is no temporary destination " + Printable.value(text) + ".");
         }
         Matcher prefix = PREFIX.matcher(text);
         return stated == Kind.UNSPECIFIED && prefix.lookingAt()

@@ -116,7 +116,9 @@ final class Claim {
     }
 
     private List<String> others(ClaimTable.Entry entry) {
-        return entry.holders().tokens().stream().filter(other -> !other.equals(token)).toList();
+        return entry.holders().tokens().stream()
+                .filter(other -> !other.equals(token))
+                .toList();
     }
 
     private List<String> with(List<String> others) {
@@ -138,7 +140,8 @@ final class Claim {
         while (true) {
             ClaimTable.Entry entry = table.read(key);
             List<String> others = others(entry);
-            if (!others.isEmpty() && !(isShared(entry) && entry.holders().queue().equals(queue))) {
+            if (!others.isEmpty()
+                    && !(isShared(entry) && entry.holders().queue().equals(queue))) {
                 return false;
             }
             if (table.write(entry, new Holders(terms, queue, with(others)))) {
@@ -184,7 +187,8 @@ final class Claim {
         while (true) {
             ClaimTable.Entry entry = table.read(key);
             List<String> others = others(entry);
-            if (!entry.holders().tokens().contains(token) || table.write(entry, entry.holders().withTokens(others))) {
+            if (!entry.holders().tokens().contains(token)
+                    || table.write(entry, entry.holders().withTokens(others))) {
                 return others.isEmpty() || !entry.holders().queue().equals(queue);
             }
         }

@@ -57,7 +57,8 @@ final class ClaimTable {
     /** Creates the map, even if an operator has deleted it. */
     void create() {
         if (!exists()) {
-            node.createMap(MapSettings.of(NAME, Codecs.string().name(), Codecs.string().name()));
+            node.createMap(
+                    MapSettings.of(NAME, Codecs.string().name(), Codecs.string().name()));
         }
     }
 

@@ -130,7 +130,8 @@ public final class Destinations {
         Address parsed;
         try {
             parsed = Address.of(
-                    address, topic == null ? Address.Kind.UNSPECIFIED : topic ? Address.Kind.TOPIC : Address.Kind.QUEUE);
+                    address,
+                    topic == null ? Address.Kind.UNSPECIFIED : topic ? Address.Kind.TOPIC : Address.Kind.QUEUE);
         } catch (Refusal refusal) {
             return CompletableFuture.failedFuture(refusal);
         }
@@ -172,7 +173,10 @@ public final class Destinations {
                 opened -> {
                     Map<Symbol, Object> filters = SourceRequest.appliedFilters(remote, opened.topic());
                     Source local = remote.copy().setFilter(filters.isEmpty() ? null : filters);
-                    answer(link, attach, remote.isDynamic() ? local.setAddress(opened.feed().address()) : local);
+                    answer(
+                            link,
+                            attach,
+                            remote.isDynamic() ? local.setAddress(opened.feed().address()) : local);
                     return opened.feed();
                 });
     }

@@ -31,7 +31,8 @@ final class DurableSubscriptions {
         Catalog.catchUp(node);
         QueueSettings queue = id.among(node.queues()).stream()
                 .findFirst()
-                .orElseThrow(() -> new Refusal(AmqpError.NOT_FOUND, "No AMQP client has created the durable " + id + "."));
+                .orElseThrow(
+                        () -> new Refusal(AmqpError.NOT_FOUND, "No AMQP client has created the durable " + id + "."));
         authorize(queue);
         return queue;
     }
@@ -57,7 +58,8 @@ final class DurableSubscriptions {
         if (!isNative) {
             // A replacement keeps the limits that an operator has set.
             QueueSettings settings = sameTopic.orElse(QueueSettings.of(name, topicSettings.codec()));
-            node.createQueue(settings.with(settings.deliveries().withTopic(topic).withFilter(filter)));
+            node.createQueue(
+                    settings.with(settings.deliveries().withTopic(topic).withFilter(filter)));
         }
         return name;
     }
@@ -76,7 +78,9 @@ final class DurableSubscriptions {
         throw new Refusal(
                 AmqpError.PRECONDITION_FAILED,
                 "The " + id + " needs the queue " + name + ", which was not created by an AMQP client"
-                        + (subscribes(taken, topic) ? " and keeps its own filter. Omit the selector, or choose" : ". Choose")
+                        + (subscribes(taken, topic)
+                                ? " and keeps its own filter. Omit the selector, or choose"
+                                : ". Choose")
                         + " another name for the subscription.");
     }
 

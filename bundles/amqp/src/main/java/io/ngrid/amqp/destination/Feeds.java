@@ -43,8 +43,10 @@ final class Feeds {
                         temporaries.admit(attach, address.name());
                     }
                     return Names.isTopic(found.name()) || TemporaryTopics.isMarker(found)
-                            ? subscribe(attach, address.text(), found, request).thenApply(feed -> new Opened(feed, true))
-                            : attach.holdings.step(node -> new Opened(read(attach, address.text(), found, request), false));
+                            ? subscribe(attach, address.text(), found, request)
+                                    .thenApply(feed -> new Opened(feed, true))
+                            : attach.holdings.step(
+                                    node -> new Opened(read(attach, address.text(), found, request), false));
                 });
     }
 
@@ -53,8 +55,12 @@ final class Feeds {
         return attach.holdings.step(node -> durables.find(node, id)).thenCompose(found -> {
             String topic = Objects.requireNonNull(found.deliveries().topic());
             String terms = terms(shared, Names.ofTopic(topic), directory.selectors.of(found));
-            return durable(attach, Addresses.toAddress(topic), id, terms, node -> durables.find(node, id)
-                    .name());
+            return durable(
+                    attach,
+                    Addresses.toAddress(topic),
+                    id,
+                    terms,
+                    node -> durables.find(node, id).name());
         });
     }
 
@@ -69,22 +75,23 @@ final class Feeds {
         return new QueueFeed(directory.grid, address, queue, selector, mode, attach::abort);
     }
 
-    private CompletableFuture<Feed> subscribe(Attach attach, String address, QueueSettings topic, SourceRequest request) {
+    private CompletableFuture<Feed> subscribe(
+            Attach attach, String address, QueueSettings topic, SourceRequest request) {
         Selector selector = request.noLocal() ? request.selector().excluding(client.containerId()) : request.selector();
         SubscriptionId id = request.subscription();
         String terms = terms(request.shared(), topic.name(), selector);
         if (id != null && id.durable()) {
             if (TemporaryTopics.isMarker(topic)) {
                 throw new Refusal(
-                        AmqpError.NOT_FOUND, "A temporary topic cannot have a durable subscription: use a permanent topic.");
+                        AmqpError.NOT_FOUND,
+                        "A temporary topic cannot have a durable subscription: use a permanent topic.");
             }
             return durable(attach, address, id, terms, node -> durables.subscribe(node, id, topic.name(), selector));
         }
         temporaries.reserve(attach);
         VolatileSubscription subscription = new VolatileSubscription(directory.grid, attach.holdings, topic, selector);
-        CompletableFuture<OwnedTemporary> owned = id == null
-                ? subscription.open()
-                : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
+        CompletableFuture<OwnedTemporary> owned =
+                id == null ? subscription.open() : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
         return owned.thenCompose(queue -> attach.holdings.step(node -> {
             Feed feed = subscriptionFeed(attach, address, Catalog.require(node, queue.name()), selector);
             queue.onLost(() -> endIfGone(attach, feed));
@@ -157,7 +164,9 @@ final class Feeds {
         return new Refusal(
                 AmqpError.RESOURCE_LOCKED,
                 "The " + id + " has a consumer"
-                        + (terms.equals(Holders.EXCLUSIVE) ? "" : " that does not share it, or has another topic or selector")
+                        + (terms.equals(Holders.EXCLUSIVE)
+                                ? ""
+                                : " that does not share it, or has another topic or selector")
                         + ". Close that consumer first.");
     }
 }

@@ -36,7 +36,13 @@ final class QueueFeed implements Feed {
     private volatile @Nullable Handle handle;
 
     /** @param onLapse gets the reason if this is a temporary subscription that has ended although its topic exists */
-    QueueFeed(Grid grid, String address, QueueSettings settings, Selector selector, Mode mode, Consumer<Refusal> onLapse) {
+    QueueFeed(
+            Grid grid,
+            String address,
+            QueueSettings settings,
+            Selector selector,
+            Mode mode,
+            Consumer<Refusal> onLapse) {
         this.grid = grid;
         this.address = address;
         this.settings = settings;
@@ -113,7 +119,8 @@ final class QueueFeed implements Feed {
         }
         if (!Names.isTemporary(name())) {
             return new Refusal(
-                    AmqpError.NOT_FOUND, "The subscription " + name() + " was deleted. Subscribe again to create a new one.");
+                    AmqpError.NOT_FOUND,
+                    "The subscription " + name() + " was deleted. Subscribe again to create a new one.");
         }
         Refusal lapse = OwnedTemporary.lost("The subscription to " + Printable.value(address));
         onLapse.accept(lapse);

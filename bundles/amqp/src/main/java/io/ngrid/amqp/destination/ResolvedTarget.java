@@ -46,15 +46,18 @@ final class ResolvedTarget implements Target {
         String codec = temporaryTopic
                 ? Messages.AMQP
                 : node.queueSettings(resolved.name()).orElse(resolved).codec();
-        Messages.Element element =
-                Messages.toElement(message, codec, client.config().deduplicateByMessageId(), isTopic() ? client.containerId() : null);
+        Messages.Element element = Messages.toElement(
+                message, codec, client.config().deduplicateByMessageId(), isTopic() ? client.containerId() : null);
         OfferOptions options = element.options().withDuplicateOmitted();
         if (temporaryTopic) {
             return new AtomicPart.OfferWithOptions(
-                    Names.ofTopic(TemporaryTopics.CARRIER), element.payload(), TemporaryTopics.addressed(options, name()));
+                    Names.ofTopic(TemporaryTopics.CARRIER),
+                    element.payload(),
+                    TemporaryTopics.addressed(options, name()));
         }
         if (isTopic()) {
-            options = options.withUnmatchedSelectors(directory.selectors.unmatched(node, name(), message.from(client.containerId())));
+            options = options.withUnmatchedSelectors(
+                    directory.selectors.unmatched(node, name(), message.from(client.containerId())));
         }
         return new AtomicPart.OfferWithOptions(resolved.name(), element.payload(), options);
     }

@@ -35,7 +35,8 @@ final class Resolver {
         if (name.startsWith(Catalog.INTERNAL)) {
             throw new Refusal(
                     AmqpError.UNAUTHORIZED_ACCESS,
-                    "Addresses that start with " + Catalog.INTERNAL + " are reserved for the server: choose another one.");
+                    "Addresses that start with " + Catalog.INTERNAL
+                            + " are reserved for the server: choose another one.");
         }
         Catalog.catchUp(node);
         String preferred = address.kind() == Address.Kind.TOPIC ? Names.ofTopic(name) : name;
@@ -59,7 +60,9 @@ final class Resolver {
         throw new Refusal(
                 enabled ? AmqpError.UNAUTHORIZED_ACCESS : AmqpError.NOT_FOUND,
                 "There is no " + kind + " " + Printable.value(address.text()) + ", and "
-                        + (enabled ? "user " + Printable.value(client.user()) + " may not create it" : "auto.create is off")
+                        + (enabled
+                                ? "user " + Printable.value(client.user()) + " may not create it"
+                                : "auto.create is off")
                         + ". An administrator can create it with ngrid:" + kind + "-create " + address.name() + ".");
     }
 
@@ -70,7 +73,8 @@ final class Resolver {
             if (permission == Permission.SEND) {
                 throw new Refusal(
                         AmqpError.NOT_ALLOWED,
-                        queue.name() + " is a dead-letter queue, to which nothing can be sent: choose another address.");
+                        queue.name()
+                                + " is a dead-letter queue, to which nothing can be sent: choose another address.");
             }
             client.authorize(permission, Addresses.toAddress(origin.get().name()));
         }

@@ -44,7 +44,8 @@ record SourceRequest(
     }
 
     /** The links of a shared subscription need different names, so only the part before {@code |} names the subscription. */
-    static SubscriptionId subscription(Client client, String linkName, Symbol @Nullable [] capabilities, boolean durable) {
+    static SubscriptionId subscription(
+            Client client, String linkName, Symbol @Nullable [] capabilities, boolean durable) {
         boolean shared = Termini.has(capabilities, Termini.SHARED);
         int end = shared ? linkName.indexOf('|') : -1;
         return new SubscriptionId(

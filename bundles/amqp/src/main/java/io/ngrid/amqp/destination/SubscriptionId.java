@@ -58,8 +58,7 @@ record SubscriptionId(@Nullable String clientId, String name, boolean durable) {
                     String topic = queue.deliveries().topic();
                     return topic != null
                             && Catalog.selector(queue).isPresent()
-                            && (queue.name().endsWith(end)
-                                    || nativeQueue(topic).equals(Optional.of(queue.name())));
+                            && (queue.name().endsWith(end) || nativeQueue(topic).equals(Optional.of(queue.name())));
                 })
                 .toList();
     }

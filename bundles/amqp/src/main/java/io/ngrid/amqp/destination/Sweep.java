@@ -59,7 +59,8 @@ final class Sweep {
         ElementPage<byte[]> delayed = queue.admin().list(ElementState.DELAYED, cursor, PAGE);
         ElementPage<byte[]> ready = queue.admin().list(ElementState.READY, cursor, PAGE);
         boolean removed = remove(unmatched(delayed), unmatched(ready));
-        long reach = Math.min(delayed.next().orElse(Long.MAX_VALUE), ready.next().orElse(Long.MAX_VALUE));
+        long reach =
+                Math.min(delayed.next().orElse(Long.MAX_VALUE), ready.next().orElse(Long.MAX_VALUE));
         cursor = Math.max(cursor, Math.min(reach, offered));
         offered = Math.max(offered, Math.max(end(delayed), end(ready)));
         pause = removed ? MIN_PAUSE_NANOS : Math.min(MAX_PAUSE_NANOS, 2 * pause);
@@ -74,7 +75,11 @@ final class Sweep {
 
     private static long end(ElementPage<byte[]> page) {
         List<QueueElement<byte[]>> elements = page.elements();
-        return page.next().orElse(elements.isEmpty() ? 0 : elements.get(elements.size() - 1).sequence() + 1);
+        return page.next()
+                .orElse(
+                        elements.isEmpty()
+                                ? 0
+                                : elements.get(elements.size() - 1).sequence() + 1);
     }
 
     private List<Long> unmatched(ElementPage<byte[]> page) {

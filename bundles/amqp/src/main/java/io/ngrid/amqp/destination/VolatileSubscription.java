@@ -56,8 +56,10 @@ final class VolatileSubscription {
         OwnedTemporary existing = current();
         return existing != null
                 ? existing
-                : own(node, node.topic(topic, new RawCodec(codec))
-                        .subscribeTemporarily(filter, TemporaryQueue.DEFAULT_CAPACITY_BYTES));
+                : own(
+                        node,
+                        node.topic(topic, new RawCodec(codec))
+                                .subscribeTemporarily(filter, TemporaryQueue.DEFAULT_CAPACITY_BYTES));
     }
 
     private OwnedTemporary join(NGridNode node, String name) {

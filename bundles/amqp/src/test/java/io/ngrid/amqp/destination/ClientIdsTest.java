@@ -50,7 +50,9 @@ class ClientIdsTest extends ClientsOnThreeNodes {
     void aGeneratedIdIsNotRecorded() throws Exception {
         connect(0, "recorded");
         connect(0, null);
-        assertThat(claims().keySet()).filteredOn(key -> key.startsWith("client ")).containsExactly("client =recorded");
+        assertThat(claims().keySet())
+                .filteredOn(key -> key.startsWith("client "))
+                .containsExactly("client =recorded");
     }
 
     /** A server without a node releases nothing and sends no heartbeat, like one that was killed. */
@@ -88,8 +90,11 @@ class ClientIdsTest extends ClientsOnThreeNodes {
     void aClientRegainsItsIdFromAHalfOpenConnection() throws Exception {
         AmqpServer first = extraServer(node(0), config -> config.idleTimeout(Duration.ofSeconds(3)));
         try (HalfOpenRelay relay = new HalfOpenRelay(first.port())) {
-            Connection connection =
-                    connect("failover:(amqp://127.0.0.1:" + relay.port() + "," + url(server(1)) + ")?failover.maxReconnectDelay=200", "admin", "half");
+            Connection connection = connect(
+                    "failover:(amqp://127.0.0.1:" + relay.port() + "," + url(server(1))
+                            + ")?failover.maxReconnectDelay=200",
+                    "admin",
+                    "half");
             List<JMSException> errors = new CopyOnWriteArrayList<>();
             connection.setExceptionListener(errors::add);
             Session session = connection.createSession();

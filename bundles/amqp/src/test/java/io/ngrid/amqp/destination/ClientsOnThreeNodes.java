@@ -79,7 +79,8 @@ abstract class ClientsOnThreeNodes {
     static Connection connect(String url, String user, @Nullable String clientId) throws JMSException {
         String option = clientId == null
                 ? ""
-                : (url.contains("?") ? "&" : "?") + "jms.clientID=" + URLEncoder.encode(clientId, StandardCharsets.UTF_8);
+                : (url.contains("?") ? "&" : "?") + "jms.clientID="
+                        + URLEncoder.encode(clientId, StandardCharsets.UTF_8);
         return cluster.jms(url + option, user);
     }
 

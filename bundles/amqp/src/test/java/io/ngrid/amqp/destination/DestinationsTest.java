@@ -43,7 +43,8 @@ class DestinationsTest extends ClientsOnThreeNodes {
         send(sender, sender.createQueue("first/use"), "queued");
         send(sender, sender.createTopic("first/use"), "published");
         assertThat(text(subscriber)).isEqualTo("published");
-        assertThat(text(receiver.createConsumer(receiver.createQueue("first/use")))).isEqualTo("queued");
+        assertThat(text(receiver.createConsumer(receiver.createQueue("first/use"))))
+                .isEqualTo("queued");
         assertThat(settings("first_x2F_use").orElseThrow().codec()).isEqualTo("amqp");
     }
 
@@ -60,16 +61,24 @@ class DestinationsTest extends ClientsOnThreeNodes {
 
     @Test
     void resolvesAnAddressWithoutAKind() throws Exception {
-        DistributedQueue<String> onlyTopic = node(0).topic("bare", Codecs.string()).subscribe("s", HeaderFilter.ALL);
-        DistributedQueue<String> bothTopic = node(0).topic("both", Codecs.string()).subscribe("s", HeaderFilter.ALL);
+        DistributedQueue<String> onlyTopic =
+                node(0).topic("bare", Codecs.string()).subscribe("s", HeaderFilter.ALL);
+        DistributedQueue<String> bothTopic =
+                node(0).topic("both", Codecs.string()).subscribe("s", HeaderFilter.ALL);
         node(0).createQueue(QueueSettings.of("both", "string"));
         var connection = cluster.proton(2);
-            for (String address : List.of("bare", "both", "topic:both", "topic://both")) {
-                connection.openSender(address).send(org.apache.qpid.protonj2.client.Message.create(address)).awaitAccepted();
-            }
-            var replies = connection.openDynamicReceiver();
-            connection.openSender(replies.address()).send(org.apache.qpid.protonj2.client.Message.create("reply")).awaitAccepted();
-            assertThat(replies.receive(30, TimeUnit.SECONDS).message().body()).isEqualTo("reply");
+        for (String address : List.of("bare", "both", "topic:both", "topic://both")) {
+            connection
+                    .openSender(address)
+                    .send(org.apache.qpid.protonj2.client.Message.create(address))
+                    .awaitAccepted();
+        }
+        var replies = connection.openDynamicReceiver();
+        connection
+                .openSender(replies.address())
+                .send(org.apache.qpid.protonj2.client.Message.create("reply"))
+                .awaitAccepted();
+        assertThat(replies.receive(30, TimeUnit.SECONDS).message().body()).isEqualTo("reply");
         assertThat(onlyTopic).containsExactly("bare");
         assertThat(node(0).queue("both", Codecs.string())).containsExactly("both");
         assertThat(bothTopic).containsExactly("topic:both", "topic://both");
@@ -85,7 +94,8 @@ class DestinationsTest extends ClientsOnThreeNodes {
                 .isInstanceOf(InvalidDestinationException.class)
                 .hasMessageContaining("was deleted")
                 .hasMessageContaining("ngrid:queue-create");
-        assertThatThrownBy(() -> open.send(session.createTextMessage("lost"))).hasMessageContaining("ngrid:queue-create");
+        assertThatThrownBy(() -> open.send(session.createTextMessage("lost")))
+                .hasMessageContaining("ngrid:queue-create");
         node(2).createQueue(QueueSettings.of("deleted", "string"));
         send(session, queue, "again");
         assertThat(text(session.createConsumer(queue))).isEqualTo("again");
@@ -102,7 +112,8 @@ class DestinationsTest extends ClientsOnThreeNodes {
         send(admin, admin.createQueue("secret"), "s");
         send(admin, admin.createQueue("secret/eu"), "s");
         send(admin, admin.createQueue("open"), "o");
-        node(0).createQueue(QueueSettings.of("hidden", "amqp").with(DeliverySettings.UNSET.withDeadLetters("open.letters")));
+        node(0).createQueue(QueueSettings.of("hidden", "amqp")
+                .with(DeliverySettings.UNSET.withDeadLetters("open.letters")));
         admin.createSharedDurableConsumer(admin.createTopic("secret"), "copy").close();
         admin.createConsumer(admin.createTopic("secret"));
         String temporary = node(0).topic("secret", new RawCodec("amqp")).subscriptions().stream()
@@ -111,11 +122,19 @@ class DestinationsTest extends ClientsOnThreeNodes {
                 .findFirst()
                 .orElseThrow();
 
-        Session guest = connect("amqp://127.0.0.1:" + guarded.port(), "guest", null).createSession();
+        Session guest =
+                connect("amqp://127.0.0.1:" + guarded.port(), "guest", null).createSession();
         assertThat(text(guest.createConsumer(guest.createQueue("open")))).isEqualTo("o");
         guest.createConsumer(guest.createQueue("open.dlq"));
         for (String alias : List.of(
-                "secret", "secret.dlq", "secret_x2F_eu", "secret.copy", "secret.copy.dlq", "open.letters", temporary, "open.new")) {
+                "secret",
+                "secret.dlq",
+                "secret_x2F_eu",
+                "secret.copy",
+                "secret.copy.dlq",
+                "open.letters",
+                temporary,
+                "open.new")) {
             Queue queue = guest.createQueue(alias);
             assertThatThrownBy(() -> guest.createConsumer(queue), alias).isInstanceOf(JMSSecurityException.class);
             assertThatThrownBy(() -> guest.createProducer(queue), alias).isInstanceOf(JMSException.class);
@@ -188,7 +207,8 @@ class DestinationsTest extends ClientsOnThreeNodes {
 
     @Test
     void limitsTheTemporaryDestinationsOfAConnection() throws Exception {
-        Session session = connect(url(extraServer(node(0), config -> config.temporaryMax(2))), "admin", null).createSession();
+        Session session = connect(url(extraServer(node(0), config -> config.temporaryMax(2))), "admin", null)
+                .createSession();
         TemporaryQueue first = session.createTemporaryQueue();
         session.createConsumer(session.createTopic("limited"));
         assertThatThrownBy(session::createTemporaryTopic)
@@ -204,7 +224,9 @@ class DestinationsTest extends ClientsOnThreeNodes {
         CompletableFuture<JMSException> failure = new CompletableFuture<>();
         connection.setExceptionListener(failure::complete);
         node(0).deleteQueue(connection.createSession().createTemporaryQueue().getQueueName(), true);
-        assertThat(failure.get()).hasMessageContaining("messages are lost").hasMessageContaining("amqp:connection:forced");
+        assertThat(failure.get())
+                .hasMessageContaining("messages are lost")
+                .hasMessageContaining("amqp:connection:forced");
     }
 
     @Test
@@ -219,7 +241,8 @@ class DestinationsTest extends ClientsOnThreeNodes {
                 });
         String url = url(extraServer(old, config -> {}));
         Session session = connect(url, "admin", null).createSession();
-        assertThatThrownBy(() -> session.createProducer(session.createQueue("early"))).hasMessageContaining("feature level 9");
+        assertThatThrownBy(() -> session.createProducer(session.createQueue("early")))
+                .hasMessageContaining("feature level 9");
         assertThatThrownBy(session::createTemporaryQueue).hasMessageContaining("ngrid:upgrade");
         assertThatThrownBy(() -> connect(url, "admin", "early")).hasMessageContaining("feature level 9");
         assertThat(settings("early")).isEmpty();

@@ -22,7 +22,8 @@ final class HalfOpenRelay implements AutoCloseable {
     }
 
     private static void copy(Socket from, Socket to) {
-        var unused = ClientsOnThreeNodes.inBackground(() -> from.getInputStream().transferTo(to.getOutputStream()));
+        var unused =
+                ClientsOnThreeNodes.inBackground(() -> from.getInputStream().transferTo(to.getOutputStream()));
     }
 
     int port() {

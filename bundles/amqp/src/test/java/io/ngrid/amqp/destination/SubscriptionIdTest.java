@@ -11,20 +11,34 @@ import org.junit.jupiter.api.Test;
 
 class SubscriptionIdTest {
     private static QueueSettings queue(String name, String topic, HeaderFilter filter) {
-        return QueueSettings.of(name, "amqp").with(DeliverySettings.UNSET.withTopic(topic).withFilter(filter));
+        return QueueSettings.of(name, "amqp")
+                .with(DeliverySettings.UNSET.withTopic(topic).withFilter(filter));
     }
 
     @Test
     void namesAreReadableAndStable() {
-        assertThat(new SubscriptionId(null, "billing", true).nativeQueue("orders")).contains("orders.billing");
-        assertThat(new SubscriptionId("shop 1", "billing", true).nativeQueue("orders")).isEmpty();
-        assertThat(new SubscriptionId("shop 1", "billing", true).queue("orders")).isEqualTo("orders.shop_1.billing-797c780fe9779fb1");
+        assertThat(new SubscriptionId(null, "billing", true).nativeQueue("orders"))
+                .contains("orders.billing");
+        assertThat(new SubscriptionId("shop 1", "billing", true).nativeQueue("orders"))
+                .isEmpty();
+        assertThat(new SubscriptionId("shop 1", "billing", true).queue("orders"))
+                .isEqualTo("orders.shop_1.billing-797c780fe9779fb1");
     }
 
     @Test
     void everyIdentityHasAValidQueueThatOnlyItFinds() {
         List<String> texts = List.of(
-                "a", "a.a", ".", "..", "a.dlq", "dlq", "ä/ö", "ü/ö", "x".repeat(500), "x".repeat(501), "a-" + Digest.of("a"));
+                "a",
+                "a.a",
+                ".",
+                "..",
+                "a.dlq",
+                "dlq",
+                "ä/ö",
+                "ü/ö",
+                "x".repeat(500),
+                "x".repeat(501),
+                "a-" + Digest.of("a"));
         List<SubscriptionId> ids = new ArrayList<>();
         for (String name : texts) {
             ids.add(new SubscriptionId(null, name, true));
@@ -32,7 +46,8 @@ class SubscriptionIdTest {
         }
         for (String topic : List.of("t", "t.", "t.".repeat(64), "." + "t.".repeat(63))) {
             List<QueueSettings> queues = ids.stream()
-                    .map(id -> queue(id.nativeQueue(topic).orElse(id.queue(topic)), topic, HeaderFilter.selector("TRUE")))
+                    .map(id ->
+                            queue(id.nativeQueue(topic).orElse(id.queue(topic)), topic, HeaderFilter.selector("TRUE")))
                     .toList();
             for (int i = 0; i < ids.size(); i++) {
                 assertThat(queues.get(i).name()).doesNotEndWith(".dlq").hasSizeLessThan(125);
@@ -43,7 +58,8 @@ class SubscriptionIdTest {
 
     @Test
     void aNativeSubscriptionIsNotOneOfAClient() {
-        assertThat(new SubscriptionId(null, "billing", true).among(List.of(queue("orders.billing", "orders", HeaderFilter.ALL))))
+        assertThat(new SubscriptionId(null, "billing", true)
+                        .among(List.of(queue("orders.billing", "orders", HeaderFilter.ALL))))
                 .isEmpty();
     }
 }

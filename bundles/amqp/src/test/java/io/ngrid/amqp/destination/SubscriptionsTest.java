@@ -40,7 +40,8 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
 
     private static long size(QueueSettings queue) {
         DistributedQueue<byte[]> handle = Catalog.open(node(0), queue);
-        return handle.sizeAsLong() + handle.admin().list(ElementState.DELAYED, 0, 1_000).elements().size();
+        return handle.sizeAsLong()
+                + handle.admin().list(ElementState.DELAYED, 0, 1_000).elements().size();
     }
 
     @Test
@@ -57,7 +58,8 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         MessageConsumer consumer = moved.createDurableSubscriber(topic, name);
         assertThat(text(consumer)).isEqualTo("offline");
         consumer.close();
-        assertThatThrownBy(() -> session(2, "another").unsubscribe(name)).isInstanceOf(InvalidDestinationException.class);
+        assertThatThrownBy(() -> session(2, "another").unsubscribe(name))
+                .isInstanceOf(InvalidDestinationException.class);
         moved.unsubscribe(name);
         assertThat(subscriptions(Addresses.toName(topic.getTopicName()))).isEmpty();
         assertThatThrownBy(() -> moved.unsubscribe(name)).isInstanceOf(InvalidDestinationException.class);
@@ -180,7 +182,8 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         send(own, topic, "yes", "yes");
         QueueSettings queue = subscriptions("excluded").get(0);
         assertThat(size(queue)).isEqualTo(1);
-        assertThat(text(other.createConsumer(other.createQueue(queue.name()), "text LIKE 'y%'"))).isEqualTo("yes");
+        assertThat(text(other.createConsumer(other.createQueue(queue.name()), "text LIKE 'y%'")))
+                .isEqualTo("yes");
     }
 
     @Test
@@ -188,7 +191,8 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         DistributedTopic<String> topic = node(1).topic("swept", Codecs.string());
         topic.publish("creates the topic");
         Session session = session(0, "sweeping");
-        session.createDurableSubscriber(session.createTopic("swept"), "s", "wanted = 'yes'", false).close();
+        session.createDurableSubscriber(session.createTopic("swept"), "s", "wanted = 'yes'", false)
+                .close();
         QueueSettings queue = subscriptions("swept").get(0);
         OfferOptions wanted = OfferOptions.NONE.withHeader("wanted", "yes");
         for (int round = 1; round <= 2; round++) {
@@ -205,7 +209,8 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
             long expected = 600L * round;
             await().atMost(PATIENCE).until(() -> size(queue) == expected);
         }
-        assertThat(node(0).queue(queue.name(), Codecs.string()).pollBatch(1_000)).containsOnly("yes");
+        assertThat(node(0).queue(queue.name(), Codecs.string()).pollBatch(1_000))
+                .containsOnly("yes");
     }
 
     @Test
@@ -213,11 +218,14 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         DistributedTopic<String> topic = node(0).topic("outdated", Codecs.string());
         topic.publish("creates the topic");
         Session session = session(1, "outdated");
-        MessageConsumer consumer = session.createDurableSubscriber(session.createTopic("outdated"), "s", "v = 'old'", false);
+        MessageConsumer consumer =
+                session.createDurableSubscriber(session.createTopic("outdated"), "s", "v = 'old'", false);
         QueueSettings before = subscriptions("outdated").get(0);
         node(0).changeQueue(before.with(before.deliveries().withFilter(HeaderFilter.selector("v = 'new'"))));
         topic.publish("wanted", OfferOptions.NONE.withHeader("v", "new"));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(consumer::getMessageSelector).isInstanceOf(JMSException.class));
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThatThrownBy(consumer::getMessageSelector).isInstanceOf(JMSException.class));
         assertThat(text(session.createDurableSubscriber(session.createTopic("outdated"), "s", "v = 'new'", false)))
                 .isEqualTo("wanted");
     }

@@ -33,7 +33,8 @@ class GridTest {
         return (NGridNode) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {NGridNode.class},
-                (proxy, method, arguments) -> method.getName().equals("equals") ? proxy == arguments[0] : serving.get());
+                (proxy, method, arguments) ->
+                        method.getName().equals("equals") ? proxy == arguments[0] : serving.get());
     }
 
     private int failOnce(RuntimeException failure) {
@@ -57,7 +58,9 @@ class GridTest {
     @Test
     void repeatsWhatWasNotExecutedForLackOfAQuorum() {
         grid.bind(node());
-        assertThat(grid.blocking(node -> failOnce(new NoQuorumException("none"))).join()).isEqualTo(2);
+        assertThat(grid.blocking(node -> failOnce(new NoQuorumException("none")))
+                        .join())
+                .isEqualTo(2);
     }
 
     @Test
