@@ -205,7 +205,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
     }
 
     void failedAfterEnd(Throwable cause) {
-        if (!(Refusal.of(cause).condition().equals(AmqpError.INTERNAL_ERROR)) || isServerClosing()) {
+        if (!Refusal.of(cause).condition().equals(AmqpError.INTERNAL_ERROR) || isServerClosing()) {
             LOG.debug("A cleanup of {} was refused", this, Printable.trace(cause));
         } else {
             server.events().failed("A cleanup of " + this + " has failed", cause);

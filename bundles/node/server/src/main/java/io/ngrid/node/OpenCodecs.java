@@ -38,8 +38,8 @@ final class OpenCodecs {
             try {
                 Object decoded = codec.name().equals(codecName) ? codec.decode(body.clone()) : null;
                 // A gateway opens queues with a codec that has their name, but passes the bytes through.
-                boolean unreadable = decoded == null || (decoded instanceof byte[] bytes && Arrays.equals(bytes, body));
-                String json = unreadable ? null : ObjectRenderer.of(decoded, MAX_LENGTH);
+                boolean passedThrough = decoded instanceof byte[] bytes && Arrays.equals(bytes, body);
+                String json = decoded == null || passedThrough ? null : ObjectRenderer.of(decoded, MAX_LENGTH);
                 if (json != null) {
                     return Optional.of(json);
                 }
