@@ -51,9 +51,9 @@ final class Connector {
         factory.setUseDaemonThread(true);
         PropertyUtil.setProperties(factory, settings.options());
         if (user == null) {
-            factory.setExtension(JmsConnectionExtensions.USERNAME_OVERRIDE.name(), (connection, uri) -> server.user());
+            factory.setExtension(JmsConnectionExtensions.USERNAME_OVERRIDE.toString(), (connection, uri) -> server.user());
             factory.setExtension(
-                    JmsConnectionExtensions.PASSWORD_OVERRIDE.name(), (connection, uri) -> server.password());
+                    JmsConnectionExtensions.PASSWORD_OVERRIDE.toString(), (connection, uri) -> server.password());
         }
         // The connection's threads inherit this loader, and call the application's listeners with it.
         Thread thread = Thread.currentThread();

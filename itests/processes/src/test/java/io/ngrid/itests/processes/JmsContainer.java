@@ -49,7 +49,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
     private ShopContainer karaf;
     private Path probe;
     private Path example;
-    private boolean failed = true;
+    private boolean failed;
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
@@ -85,7 +85,6 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         // Those features refresh the shell, which ends the command before it can report.
         awaitOutput("ngrid:status; camel:context-list; jms:connectionfactories", "LEADER");
         run("bundle:install -s " + watcher.toUri());
-        failed = false;
     }
 
     @Override
@@ -95,7 +94,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
 
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
-        karafs.close(failed);
+        karafs.close(failed || context.getExecutionException().isPresent());
     }
 
     /** Starts the bundles {@code probe} and {@code example}, and the Camel routes. */
