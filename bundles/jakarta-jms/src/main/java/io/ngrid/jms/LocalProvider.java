@@ -1,5 +1,6 @@
 package io.ngrid.jms;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
@@ -20,7 +21,7 @@ final class LocalProvider extends FailoverProvider {
     private final ClassLoader application;
 
     LocalProvider(LocalServer server, ClassLoader application) {
-        super(List.of(), Map.of(), ProviderFutureFactory.create(Map.of()));
+        super(List.of(), Map.of(), ProviderFutureFactory.create(new HashMap<>()));
         this.server = server;
         this.application = application;
         setMaxReconnectDelay(RETRY_MILLIS);
