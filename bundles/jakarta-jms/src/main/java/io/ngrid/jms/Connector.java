@@ -41,6 +41,7 @@ final class Connector {
 
     /** Without a user, the connection logs in with the server's random credential. */
     JmsConnection open(@Nullable String user, @Nullable String password) throws JMSException {
+        server.awaitRunning();
         JmsConnectionFactory factory = new JmsConnectionFactory("failover://local") {
             @Override
             protected Provider createProvider(URI ignored) {

@@ -1,5 +1,6 @@
 package io.ngrid.jms;
 
+import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,10 @@ import org.apache.qpid.jms.provider.failover.FailoverProvider;
 final class LocalProvider extends FailoverProvider {
     private static final long RETRY_MILLIS = 250;
 
-    /** A new connection waits for about 30 s, and an established one without limit. */
-    private static final int FIRST_ATTEMPTS = 120;
+    /** Few, because Qpid JMS also repeats a refusal, such as that of a client ID. Reconnections have no limit. */
+    private static final int FIRST_ATTEMPTS = 2;
+
+    private static final int ATTEMPTS_DURING_RESTART = (int) (LocalServer.WAIT.toMillis() / RETRY_MILLIS);
 
     private final LocalServer server;
     private final ClassLoader application;
@@ -26,14 +29,22 @@ final class LocalProvider extends FailoverProvider {
         this.application = application;
         setMaxReconnectDelay(RETRY_MILLIS);
         setStartupMaxReconnectAttempts(FIRST_ATTEMPTS);
-        setWarnAfterReconnectAttempts(2 * FIRST_ATTEMPTS);
+        setWarnAfterReconnectAttempts(ATTEMPTS_DURING_RESTART);
         setAmqpOpenServerListAction("IGNORE");
     }
 
     @Override
     public void start() throws ProviderException {
         super.start();
-        server.add(this);
+        if (!server.add(this)) {
+            setStartupMaxReconnectAttempts(ATTEMPTS_DURING_RESTART);
+        }
+    }
+
+    @Override
+    public void remove(URI stoppedServer) {
+        setStartupMaxReconnectAttempts(ATTEMPTS_DURING_RESTART);
+        super.remove(stoppedServer);
     }
 
     @Override

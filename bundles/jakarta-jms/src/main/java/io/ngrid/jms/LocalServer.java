@@ -1,5 +1,8 @@
 package io.ngrid.jms;
 
+import jakarta.jms.JMSException;
+import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class LocalServer {
+    /** How long a new connection waits for a server. */
+    static final Duration WAIT = Duration.ofSeconds(30);
+
     private final Set<FailoverProvider> providers = new HashSet<>();
     private @Nullable URI address;
     private String user = "";
@@ -28,6 +34,24 @@ final class LocalServer {
                 + "?transport.useEpoll=false&transport.useKQueue=false&amqp.saslMechanisms=PLAIN");
         address = current;
         providers.forEach(provider -> provider.add(current));
+        notifyAll();
+    }
+
+    synchronized void awaitRunning() throws JMSException {
+        long deadline = System.nanoTime() + WAIT.toNanos();
+        try {
+            while (address == null) {
+                long left = deadline - System.nanoTime();
+                if (left <= 0) {
+                    throw new JMSException("NGrid's AMQP server has not started within " + WAIT.toSeconds()
+                            + " s. Check ngrid:status and the state of the bundle io.ngrid.amqp.");
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new JMSException("The thread was interrupted while it waited for NGrid's AMQP server.");
+        }
     }
 
     synchronized void stopped() {
@@ -38,11 +62,13 @@ final class LocalServer {
         }
     }
 
-    synchronized void add(FailoverProvider provider) {
+    /** Returns whether the server is running. */
+    synchronized boolean add(FailoverProvider provider) {
         providers.add(provider);
         if (address != null) {
             provider.add(address);
         }
+        return address != null;
     }
 
     synchronized void remove(FailoverProvider provider) {
