@@ -10,7 +10,6 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
-import org.messaginghub.pooled.jms.JmsPoolJMSContext;
 
 /** The service object of one bundle. */
 final class BundleFactory implements QueueConnectionFactory, TopicConnectionFactory {
@@ -18,6 +17,17 @@ final class BundleFactory implements QueueConnectionFactory, TopicConnectionFact
 
     BundleFactory(ConnectionPool pool) {
         this.pool = pool;
+    }
+
+    /** Spring keys a transaction by the factory. Behind a proxy of Blueprint, this one may be replaced before its end. */
+    @Override
+    public int hashCode() {
+        return 1;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof BundleFactory factory && factory.pool.equals(pool);
     }
 
     private LentConnection lend(@Nullable String user, @Nullable String password) throws JMSException {
@@ -75,7 +85,7 @@ final class BundleFactory implements QueueConnectionFactory, TopicConnectionFact
             throw new JMSRuntimeException(mode + " is not a session mode; use a constant of JMSContext");
         }
         try {
-            return new JmsPoolJMSContext(lend(user, password), mode);
+            return LentContext.on(lend(user, password), mode);
         } catch (JMSException e) {
             throw JmsExceptionSupport.createRuntimeException(e);
         }

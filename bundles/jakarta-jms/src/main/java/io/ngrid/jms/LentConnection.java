@@ -1,5 +1,6 @@
 package io.ngrid.jms;
 
+import org.apache.qpid.jms.JmsConnection;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -29,6 +30,15 @@ final class LentConnection extends JmsPoolConnection {
         this.pool = pool;
         this.cache = cache;
         cache.incrementReferenceCount();
+    }
+
+    JmsConnection real() {
+        return cache.real();
+    }
+
+    /** Records a use that has not passed through this object. */
+    void markUsed() {
+        used = true;
     }
 
     /** The ID is sent when a connection opens, and is released when it closes. Such a connection is never reused. */

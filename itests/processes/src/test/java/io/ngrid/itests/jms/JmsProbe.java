@@ -32,6 +32,7 @@ import org.osgi.service.component.annotations.Reference;
             "osgi.command.function=reuse",
             "osgi.command.function=identify",
             "osgi.command.function=abandon",
+            "osgi.command.function=contexts",
             "osgi.command.function=objects",
             "osgi.command.function=listen",
             "osgi.command.function=heard"
@@ -123,6 +124,22 @@ public final class JmsProbe {
                 }
             }
             return received.toString();
+        }
+    }
+
+    /** The second context outlives the first, and receives what that has not acknowledged. */
+    public String contexts() {
+        send("contexts", "one");
+        send("contexts", "two");
+        JMSContext first = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE);
+        first.setClientID("shared");
+        try (JMSContext second = first.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
+            Queue queue = first.createQueue("contexts");
+            String received = first.createConsumer(queue).receiveBody(String.class, WAIT_MILLIS);
+            first.acknowledge();
+            first.close();
+            return "id=" + second.getClientID() + " received=" + received + " next="
+                    + second.createConsumer(queue).receiveBody(String.class, WAIT_MILLIS);
         }
     }
 

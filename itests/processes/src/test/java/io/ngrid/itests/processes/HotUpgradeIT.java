@@ -90,6 +90,10 @@ class HotUpgradeIT {
         Runnable assertNothingRepeated = watchForRepeats();
         Kar next = NextKar.withSameApi(built, karafs.directory());
         upgradeWithSameApi(built, next, jms);
+        // With the optional features named, they outlast the old KAR.
+        nodes.get(0)
+                .run("feature:install -u ngrid-amqp/V ngrid-jms/V ngrid-jakarta-jms/V".replace("V", next.version())
+                        + "; kar:uninstall " + built.name());
         for (ShopContainer node : nodes) {
             assertThat(node.bundles())
                     .containsKeys(Stream.of("amqp", "jms", "jakarta-jms")

@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import io.ngrid.itests.caches.JdkCaches;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,6 +104,14 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         Files.move(
                 Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(0)), file("deploy/routes.xml"));
         awaitProbe();
+    }
+
+    void emptyJdkCaches() throws IOException {
+        Path bundle = new TestBundle("caches")
+                .packageOf(JdkCaches.class)
+                .header("Bundle-Activator", JdkCaches.class.getName())
+                .writeTo(karafs.directory());
+        run("bundle:install -s " + bundle.toUri());
     }
 
     void awaitProbe() {

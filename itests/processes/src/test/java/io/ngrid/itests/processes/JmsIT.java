@@ -134,6 +134,11 @@ class JmsIT {
     }
 
     @Test
+    void contextsShareTheirConnectionAndAcknowledge() {
+        assertThat(KARAF.probe("contexts")).isEqualTo("id=shared received=one next=two");
+    }
+
+    @Test
     void anObjectMessageHasTheAllowedClassesOfTheReceivingBundle() {
         assertThat(KARAF.probe("objects"))
                 .startsWith("[Parcel[content=book], ")
@@ -217,6 +222,7 @@ class JmsIT {
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("Thread.print"))
                         .doesNotContain("Qpid", "JmsSession", "AmqpProvider", "Failover", "ngrid-amqp", "ngrid-jms"));
+        KARAF.emptyJdkCaches();
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("GC.class_histogram").lines())
                         .filteredOn(line -> line.contains("org.apache.qpid."))
