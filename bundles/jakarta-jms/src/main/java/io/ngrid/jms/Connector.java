@@ -52,7 +52,8 @@ final class Connector {
         factory.setUseDaemonThread(true);
         PropertyUtil.setProperties(factory, settings.options());
         if (user == null) {
-            factory.setExtension(JmsConnectionExtensions.USERNAME_OVERRIDE.toString(), (connection, uri) -> server.user());
+            factory.setExtension(
+                    JmsConnectionExtensions.USERNAME_OVERRIDE.toString(), (connection, uri) -> server.user());
             factory.setExtension(
                     JmsConnectionExtensions.PASSWORD_OVERRIDE.toString(), (connection, uri) -> server.password());
         }

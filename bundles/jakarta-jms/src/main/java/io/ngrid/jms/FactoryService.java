@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
 final class FactoryService implements ServiceFactory<ConnectionFactory>, SynchronousBundleListener {
     private static final Logger LOG = LoggerFactory.getLogger(FactoryService.class);
     private static final String[] TYPES = {
-        ConnectionFactory.class.getName(), QueueConnectionFactory.class.getName(), TopicConnectionFactory.class.getName()
+        ConnectionFactory.class.getName(),
+        QueueConnectionFactory.class.getName(),
+        TopicConnectionFactory.class.getName()
     };
 
     private final Map<Bundle, ConnectionPool> pools = new ConcurrentHashMap<>();

@@ -1,11 +1,11 @@
 package io.ngrid.jms;
 
 import jakarta.jms.JMSException;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.apache.qpid.jms.provider.failover.FailoverProvider;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ngrid.jms;
 
-import org.jspecify.annotations.Nullable;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import org.apache.qpid.jms.JmsConnection;
+import org.jspecify.annotations.Nullable;
 import org.messaginghub.pooled.jms.pool.PooledConnection;
 
 /** A real connection with its idle sessions and their producers. */

@@ -1,14 +1,11 @@
 package io.ngrid.architecture;
 
-import org.osgi.framework.FrameworkUtil;
-import java.lang.reflect.Modifier;
-import java.util.Dictionary;
-import io.ngrid.amqp.Authenticator;
-import io.ngrid.amqp.AmqpConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.Authenticator;
 import io.ngrid.api.Membership;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.Tls;
@@ -20,11 +17,13 @@ import io.ngrid.spi.settings.SettingsTable;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Dictionary;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.osgi.framework.FrameworkUtil;
 
 /** docs/configuration.md, the shipped files, the metatype annotations and the code agree on keys and defaults. */
 class ConfigurationPageTest {
@@ -178,7 +178,8 @@ class ConfigurationPageTest {
     void featureInstallsFilesWhereKarafReadsThem() throws IOException {
         String feature = Files.readString(root().resolve("features/src/main/feature/feature.xml"));
         Matcher names = Pattern.compile("finalname=\"([^\"]*)\"").matcher(feature);
-        List<String> files = names.results().map(name -> name.group(1)).distinct().toList();
+        List<String> files =
+                names.results().map(name -> name.group(1)).distinct().toList();
 
         try (Stream<Path> etc = Files.list(root().resolve("features/src/main/etc"));
                 Stream<Path> bin = Files.list(root().resolve("features/src/main/bin"))) {

@@ -1,9 +1,9 @@
 package io.ngrid.amqp.osgi;
 
-import java.util.Locale;
 import io.ngrid.amqp.AmqpConfig;
 import java.util.Collections;
 import java.util.Dictionary;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 

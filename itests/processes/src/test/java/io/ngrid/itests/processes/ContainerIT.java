@@ -1,13 +1,5 @@
 package io.ngrid.itests.processes;
 
-import jakarta.jms.JMSContext;
-import org.apache.qpid.jms.JmsConnectionFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
-import java.security.cert.CertificateFactory;
-import java.io.InputStream;
-import java.security.KeyStore;
-import java.security.GeneralSecurityException;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,11 +8,16 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.itests.processes.ReadOnlyInstallation.Run;
 import io.ngrid.testkit.Ports;
+import jakarta.jms.JMSContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +31,9 @@ import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -226,7 +226,8 @@ class ContainerIT {
                 .entrySet()) {
             assertThat(check(Map.ofEntries(variable)).exits(EX_CONFIG)).contains(variable.getKey());
         }
-        assertThat(check(Map.of("NGRID_USERS_FILE", "missing")).exits(EX_CONFIG)).contains("NGRID_USERS_FILE");
+        assertThat(check(Map.of("NGRID_USERS_FILE", "missing")).exits(EX_CONFIG))
+                .contains("NGRID_USERS_FILE");
         assertThat(check(Map.of("NGRID_AMQP_PROT", "5671")).exits(EX_CONFIG))
                 .contains("prot is not a setting", "check the NGRID_AMQP_ variables");
         assertThat(check(Map.of("NGRID_ADMIN_PASSWORD", "s3cret,admin")).exits(EX_CONFIG))

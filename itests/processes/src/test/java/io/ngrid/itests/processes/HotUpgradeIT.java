@@ -1,7 +1,5 @@
 package io.ngrid.itests.processes;
 
-import java.util.stream.Stream;
-import io.ngrid.testkit.jms.JmsWorkload;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,7 @@ import io.ngrid.itests.processes.shop.Billing;
 import io.ngrid.itests.processes.shop.Journal;
 import io.ngrid.itests.processes.shop.Producer;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.jms.JmsWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,7 +58,9 @@ class HotUpgradeIT {
             jms.awaitProgress();
             killLeaderAndUpgrade(built, jms);
 
-            assertThat(jms.failovers().values()).as("reconnections of each client").allMatch(count -> count > 0);
+            assertThat(jms.failovers().values())
+                    .as("reconnections of each client")
+                    .allMatch(count -> count > 0);
             assertThat(jms.finish().violations()).isEmpty();
         }
         eventually()

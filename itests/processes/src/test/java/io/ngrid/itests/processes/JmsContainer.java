@@ -1,9 +1,9 @@
 package io.ngrid.itests.processes;
 
-import io.ngrid.itests.caches.JdkCaches;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.itests.caches.JdkCaches;
 import io.ngrid.itests.jms.JmsProbe;
 import io.ngrid.itests.watcher.Watcher;
 import io.ngrid.testkit.Ports;
@@ -65,7 +65,9 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
                         "https://repo.maven.apache.org/maven2@id=central"));
         Files.writeString(file("etc/org.apache.karaf.features.xml"), FEATURE_PROCESSING);
         Files.writeString(
-                file("etc/users.properties"), "shop = secret,shop\nreader = secret,viewer\n", StandardOpenOption.APPEND);
+                file("etc/users.properties"),
+                "shop = secret,shop\nreader = secret,viewer\n",
+                StandardOpenOption.APPEND);
         Files.writeString(
                 file("etc/io.ngrid.queue-letters.cfg"),
                 JmsPage.blocks("properties").get(0));
@@ -101,8 +103,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
     /** Starts the bundles {@code probe} and {@code example}, and the Camel routes. */
     void deployApplications() throws IOException {
         run("bundle:install -s " + probe.toUri() + " " + example.toUri());
-        Files.move(
-                Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(0)), file("deploy/routes.xml"));
+        Files.move(Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(0)), file("deploy/routes.xml"));
         awaitProbe();
     }
 
