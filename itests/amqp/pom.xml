@@ -93,6 +93,13 @@
       <version>${qpid-jms.jakarta.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Artemis needs a later version than Qpid JMS. -->
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>proton-j</artifactId>
+      <version>0.35.0</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.activemq.tooling</groupId>
       <artifactId>activemq-joram-jms-tests</artifactId>

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.testkit.FaultProxy;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.jms.JmsHistory;
 import io.ngrid.testkit.jms.JmsWorkload;
@@ -20,11 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three processes with the server's default settings are killed in turn under a {@link JmsWorkload}. */
+/** Three processes with the server's default settings are killed in turn under a {@link JmsWorkload}, whose connections are then cut. */
 @Tag("slow")
 class FailoverTest {
     /** Kills after those of the leader and the other two nodes, for a longer run. */
     private static final int MORE_KILLS = Integer.getInteger("ngrid.amqp.kills", 0);
+
+    private static final int RESETS = 5;
 
     @TempDir
     Path directory;
@@ -33,9 +36,11 @@ class FailoverTest {
     private final int[] amqpPorts = Ports.free(NODES);
     private final Program[] nodes = new Program[NODES];
     private final List<Program> started = new ArrayList<>();
+    private final List<FaultProxy> proxies = new ArrayList<>();
 
     @AfterEach
     void stop() {
+        proxies.forEach(FaultProxy::close);
         started.forEach(Program::close);
     }
 
@@ -45,9 +50,10 @@ class FailoverTest {
             start(node);
         }
         awaitLeader();
-        List<String> addresses = Arrays.stream(amqpPorts)
-                .mapToObj(port -> "amqp://127.0.0.1:" + port)
-                .toList();
+        for (int port : amqpPorts) {
+            proxies.add(FaultProxy.to(port));
+        }
+        List<String> addresses = proxies.stream().map(proxy -> "amqp://127.0.0.1:" + proxy.port()).toList();
 
         try (JmsWorkload load = new JmsWorkload(addresses, AmqpCluster.USER, AmqpCluster.PASSWORD)) {
             load.start();
@@ -64,6 +70,12 @@ class FailoverTest {
             }
             load.awaitProgress();
             assertThat(load.failovers()).allSatisfy((client, count) -> assertThat(count).as(client).isPositive());
+
+            // These take no extra time, because the leases of the last killed node have yet to expire.
+            for (int reset = 0; reset < RESETS; reset++) {
+                proxies.forEach(FaultProxy::reset);
+                load.awaitProgress();
+            }
 
             String plantedLoss = load.plantLoss();
             JmsHistory history = load.finish();

@@ -3,7 +3,6 @@ package io.ngrid.itests.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.testkit.Timeouts;
@@ -22,6 +21,8 @@ import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,8 +169,12 @@ class MoveBacklogTest {
         };
     }
 
-    private static int moved(String queue) {
-        return cluster.node().queue(queue, AmqpMessage.codec()).size();
+    private static int moved(String queue) throws JMSException {
+        try (Connection connection = connect()) {
+            Session session = connection.createSession();
+            Enumeration<?> messages = session.createBrowser(session.createQueue(queue)).getEnumeration();
+            return Collections.list(messages).size();
+        }
     }
 
     private static void verify(String queue, long[] expirations) throws JMSException {
