@@ -21,6 +21,7 @@ import org.apache.qpid.protonj2.codec.Decoder;
 import org.apache.qpid.protonj2.codec.DecoderState;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.engine.Sender;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
@@ -33,6 +34,7 @@ import org.apache.qpid.protonj2.types.transactions.Declared;
 import org.apache.qpid.protonj2.types.transactions.Discharge;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.ConnectionError;
 import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ final class CoordinatorLink implements LinkHandler {
     private final Receiver link;
     private final Map<Long, Binary> declared = new HashMap<>();
     private final Set<Transaction> discharging = new HashSet<>();
+    private boolean late;
     private boolean closed;
 
     CoordinatorLink(Client client, Transactions transactions, Receiver link) {
@@ -54,6 +57,7 @@ final class CoordinatorLink implements LinkHandler {
     }
 
     CoordinatorLink open() {
+        late = QpidJms.is(client) && link.getSession().senders().stream().anyMatch(Sender::hasUnsettled);
         link.setSource(link.getRemoteSource());
         link.setTarget(new Coordinator()
                 .setCapabilities(
@@ -88,6 +92,20 @@ final class CoordinatorLink implements LinkHandler {
         Binary id = transactions.declare();
         declared.put(Transactions.number(id), id);
         answer(delivery, new Declared().setTxnId(id));
+        if (late) {
+            endAfterLateAttach();
+        }
+    }
+
+    /**
+     * After a failover, Qpid JMS can restore a session's consumers without its coordinator. It never settles what its
+     * application receives meanwhile, so only the end of the connection returns those messages. The declaration is
+     * answered first, because a call that is pending during the next failover would have the same effect.
+     */
+    private void endAfterLateAttach() {
+        client.abort(new Refusal(
+                ConnectionError.CONNECTION_FORCED,
+                "A transacted session has received messages outside a transaction after a failover. Connect again."));
     }
 
     private void discharge(IncomingDelivery delivery, Discharge discharge) {

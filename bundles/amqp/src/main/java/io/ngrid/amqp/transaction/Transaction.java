@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -93,10 +92,7 @@ public final class Transaction {
      * rolled back if it fails with any other.
      */
     private Symbol rollbackCondition() {
-        Map<Symbol, Object> properties = client.connection().getRemoteProperties();
-        return properties != null && "QpidJMS".equals(properties.get(Symbol.valueOf("product")))
-                ? AmqpError.PRECONDITION_FAILED
-                : TransactionErrors.TRANSACTION_ROLLBACK;
+        return QpidJms.is(client) ? AmqpError.PRECONDITION_FAILED : TransactionErrors.TRANSACTION_ROLLBACK;
     }
 
     /** Like {@link #fail}, unless the client has asked for the commit. */

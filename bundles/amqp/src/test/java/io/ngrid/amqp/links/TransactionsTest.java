@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -289,6 +290,24 @@ class TransactionsTest extends LinksFixture {
             }
         }
         assertThat(committed).isEqualTo(numbers(0, 6));
+    }
+
+    @Test
+    void messagesThatQpidJmsHasReceivedBeforeItsCoordinatorReturn() throws Exception {
+        DistributedQueue<String> queue = queue();
+        queue.add("a");
+        var options = new org.apache.qpid.protonj2.client.ConnectionOptions()
+                .user(AmqpCluster.USER)
+                .password(AmqpCluster.PASSWORD)
+                .properties(Map.of("product", "QpidJMS"));
+        var session = cluster.proton(1, options).openSession();
+        var receiver =
+                session.openReceiver(name, new org.apache.qpid.protonj2.client.ReceiverOptions().autoAccept(false));
+        assertThat(receiver.receive(HANG, TimeUnit.MILLISECONDS)).isNotNull();
+
+        session.beginTransaction();
+        awaitInFlight(queue, 0);
+        assertThat(queue).containsExactly("a");
     }
 
     @Test
