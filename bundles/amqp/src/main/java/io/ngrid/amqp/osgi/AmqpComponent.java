@@ -108,6 +108,7 @@ public final class AmqpComponent implements ManagedService {
             stop();
         }
         AmqpServer server = AmqpServers.start(config);
+        ContainerThreads.clean();
         if (node != null) {
             server.bind(node);
         }
@@ -126,6 +127,7 @@ public final class AmqpComponent implements ManagedService {
         if (stopped != null) {
             stopped.logins().unregister();
             stopped.server().close();
+            ContainerThreads.clean();
         }
     }
 

@@ -26,6 +26,7 @@ final class LocalLogins implements Function<Set<String>, URI> {
     @Override
     public URI apply(Set<String> roles) {
         LocalLogin login = issued.computeIfAbsent(Set.copyOf(roles), key -> server.issueLogin("ngrid-jms", key));
+        ContainerThreads.clean();
         URI address = URI.create(login.uri());
         try {
             String credential = login.user() + ":" + login.password();

@@ -3,7 +3,7 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.itests.caches.JdkCaches;
+import io.ngrid.itests.caches.BoundedCaches;
 import io.ngrid.itests.jms.JmsProbe;
 import io.ngrid.itests.watcher.Watcher;
 import io.ngrid.testkit.Ports;
@@ -107,10 +107,10 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         awaitProbe();
     }
 
-    void emptyJdkCaches() throws IOException {
+    void emptyBoundedCaches() throws IOException {
         Path bundle = new TestBundle("caches")
-                .packageOf(JdkCaches.class)
-                .header("Bundle-Activator", JdkCaches.class.getName())
+                .packageOf(BoundedCaches.class)
+                .header("Bundle-Activator", BoundedCaches.class.getName())
                 .writeTo(karafs.directory());
         run("bundle:install -s " + bundle.toUri());
     }

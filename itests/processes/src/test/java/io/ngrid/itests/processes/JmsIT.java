@@ -222,7 +222,7 @@ class JmsIT {
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("Thread.print"))
                         .doesNotContain("Qpid", "JmsSession", "AmqpProvider", "Failover", "ngrid-amqp", "ngrid-jms"));
-        KARAF.emptyJdkCaches();
+        KARAF.emptyBoundedCaches();
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("GC.class_histogram").lines())
                         .filteredOn(line -> line.contains("org.apache.qpid."))
