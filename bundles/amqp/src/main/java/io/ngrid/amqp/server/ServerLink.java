@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerLink {
     private final ServerConnection connection;
     private final Link<?> link;
+    private final Unsettled unsettled;
     private final GuardedLoop loop;
     private final Assembly assembly;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -32,10 +33,12 @@ final class ServerLink {
     private boolean attaching;
     private boolean coordinator;
     private long deliveryId = -1;
+    private long handle = -1;
 
-    ServerLink(ServerConnection connection, Link<?> link) {
+    ServerLink(ServerConnection connection, Link<?> link, Unsettled unsettled) {
         this.connection = connection;
         this.link = link;
+        this.unsettled = unsettled;
         loop = connection.newLoop(this::failed);
         assembly = new Assembly(connection.config().messageSizeMax(), connection.budget());
         link.getAttachments().set(ServerLink.class.getName(), this);
@@ -52,6 +55,19 @@ final class ServerLink {
 
     Link<?> link() {
         return link;
+    }
+
+    /** Records the handle with which the server has answered the attach, because the engine hides it. */
+    void attachedAs(long localHandle) {
+        handle = localHandle;
+    }
+
+    long handle() {
+        return handle;
+    }
+
+    boolean isAttached() {
+        return handle >= 0 && isServing();
     }
 
     GuardedLoop loop() {
@@ -108,7 +124,7 @@ final class ServerLink {
         return assembly.isWithinMessage();
     }
 
-    private boolean isServing() {
+    boolean isServing() {
         return end == null && !link.isLocallyClosedOrDetached();
     }
 
@@ -150,6 +166,7 @@ final class ServerLink {
         stop(End.LOST);
         connection.write(() -> {
             openAsRefused();
+            unsettled.forgetAll(link);
             link.setCondition(reason.error());
             link.close();
         });
@@ -158,7 +175,12 @@ final class ServerLink {
     /** Called before the engine sees the detach, after which it could no longer answer the attach. */
     void beforeDetach(boolean closed) {
         stop(closed ? End.CLOSED : End.DETACHED);
-        connection.write(this::openAsRefused);
+        if (!link.isLocallyClosedOrDetached()) {
+            connection.write(() -> {
+                openAsRefused();
+                unsettled.forgetAll(link);
+            });
+        }
     }
 
     /** An attach without the server's terminus tells the client that a detach follows. */

@@ -17,14 +17,15 @@ import org.apache.qpid.protonj2.engine.EngineHandler;
 import org.apache.qpid.protonj2.engine.EngineHandlerContext;
 import org.apache.qpid.protonj2.engine.IncomingAMQPEnvelope;
 import org.apache.qpid.protonj2.engine.Link;
+import org.apache.qpid.protonj2.engine.OutgoingAMQPEnvelope;
 import org.apache.qpid.protonj2.engine.Session;
-import org.apache.qpid.protonj2.engine.impl.ProtonConnection;
 import org.apache.qpid.protonj2.engine.impl.ProtonPerformativeHandler;
+import org.apache.qpid.protonj2.engine.impl.ProtonSession;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Begin;
 import org.apache.qpid.protonj2.types.transport.Detach;
-import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Performative;
 import org.apache.qpid.protonj2.types.transport.Role;
@@ -42,6 +43,8 @@ final class Sessions implements EngineHandler {
 
     private final ServerConnection connection;
     private final AmqpConfig config;
+    private final Flows flows;
+    private final Unsettled unsettled;
     private final Map<Integer, SessionLinks> byChannel = new HashMap<>();
 
     /** Includes the links that have been detached, but whose handlers are still closing. */
@@ -57,16 +60,20 @@ final class Sessions implements EngineHandler {
 
         /** Includes the links whose handlers are still closing. */
         final Map<Name, ServerLink> byName = new HashMap<>();
+
+        int localChannel = -1;
     }
 
     Sessions(ServerConnection connection) {
         this.connection = connection;
         config = connection.config();
+        flows = new Flows(connection);
+        unsettled = new Unsettled(connection);
     }
 
     void install(Engine engine) {
         // Input passes the pipeline from its last handler to its first, which does not pass it on.
-        engine.pipeline().removeFirst().addFirst("limits", this).addFirst("amqp", new ProtonPerformativeHandler());
+        engine.pipeline().removeFirst().addFirst("limits", this).addFirst("flows", flows).addFirst("unsettled", unsettled).addFirst("amqp", new ProtonPerformativeHandler());
         engine.connection().senderOpenHandler(link -> attached = link).receiverOpenHandler(link -> attached = link);
     }
 
@@ -80,16 +87,31 @@ final class Sessions implements EngineHandler {
         }
     }
 
+    @Override
+    public void handleWrite(EngineHandlerContext context, OutgoingAMQPEnvelope envelope) {
+        if (envelope.getBody() instanceof Attach attach) {
+            Name name = new Name(attach.getName(), attach.getRole() == Role.SENDER);
+            byChannel.values().stream()
+                    .filter(session -> session.localChannel == envelope.getChannel())
+                    .map(session -> session.byName.get(name))
+                    .filter(Objects::nonNull)
+                    .forEach(link -> link.attachedAs(attach.getHandle()));
+        }
+        context.fireWrite(envelope);
+    }
+
     private void dispatch(Performative body, int channel, Runnable engine) {
         if ((body instanceof Open) == connection.connection().isRemotelyOpen()) {
             throw violation("A connection must begin with exactly one open frame");
         }
         if (body instanceof Transfer transfer) {
             transfer(transfer, channel, engine);
+        } else if (body instanceof Flow flow && flow.hasHandle()) {
+            flows.read(flow, channel, link(session(channel), flow.getHandle()), engine);
         } else if (body instanceof Attach attach) {
             attach(attach, session(channel), engine);
         } else if (body instanceof Detach detach) {
-            detach(detach, session(channel), engine);
+            detach(detach, channel, engine);
         } else if (body instanceof Begin begin) {
             begin(begin, channel, engine);
         } else if (body.getPerformativeType() == Performative.PerformativeType.END) {
@@ -108,6 +130,7 @@ final class Sessions implements EngineHandler {
         }
         connection.connection().sessionOpenHandler(session -> {
             SessionLinks state = session(channel);
+            state.localChannel = ((ProtonSession) session).getLocalChannel();
             session.closeHandler(ended -> answerEnd(session, state)).open();
         });
         engine.run();
@@ -157,7 +180,7 @@ final class Sessions implements EngineHandler {
         if (attached == null) {
             return; // the engine has failed
         }
-        ServerLink link = new ServerLink(connection, attached);
+        ServerLink link = new ServerLink(connection, attached, unsettled);
         attached = null;
         session.byHandle.put(attach.getHandle(), link);
         session.byName.put(name, link);
@@ -172,9 +195,11 @@ final class Sessions implements EngineHandler {
         }
     }
 
-    private void detach(Detach detach, SessionLinks session, Runnable engine) {
+    private void detach(Detach detach, int channel, Runnable engine) {
+        SessionLinks session = session(channel);
         ServerLink link = link(session, detach.getHandle());
         link.beforeDetach(detach.getClosed());
+        forgetLatest(link, channel);
         session.byHandle.remove(detach.getHandle());
         engine.run();
         var unused = link.released().whenComplete((result, failure) -> {
@@ -190,18 +215,17 @@ final class Sessions implements EngineHandler {
         link.beforeTransfer(transfer);
         boolean settledLate = continued && (transfer.getAborted() || transfer.getSettled());
         engine.run();
-        if (settledLate && connection.isOpen()) {
-            forget(link.deliveryId(), channel);
+        if (settledLate || !link.isServing()) {
+            forgetLatest(link, channel);
         }
         connection.afterTransfer(link);
     }
 
     /** The engine's session remembers a delivery whose first transfer was unsettled, until it sees a disposition. */
-    private void forget(long deliveryId, int channel) {
-        ProtonConnection engine = (ProtonConnection) connection.connection();
-        Disposition settled =
-                new Disposition().setRole(Role.SENDER).setFirst(deliveryId).setSettled(true);
-        engine.handleDisposition(settled, null, channel, engine.getEngine());
+    private void forgetLatest(ServerLink link, int channel) {
+        if (link.deliveryId() >= 0 && connection.isOpen()) {
+            unsettled.forget(link.deliveryId(), channel);
+        }
     }
 
     /** Closes the handlers of all links. The result completes when they have released what they held. */

@@ -6,6 +6,7 @@ import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.NGridNode;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +16,7 @@ import org.apache.qpid.protonj2.buffer.ProtonBuffer;
 import org.apache.qpid.protonj2.buffer.ProtonBufferAllocator;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Link;
+import org.apache.qpid.protonj2.engine.OutgoingDelivery;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.engine.Sender;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
@@ -30,6 +32,8 @@ final class ScriptedBackend implements Backend {
 
     /** What the handlers have seen, in order. */
     final List<String> events = new CopyOnWriteArrayList<>();
+
+    final List<WeakReference<Link<?>>> links = new CopyOnWriteArrayList<>();
 
     /** Links whose names begin with {@code slow} finish closing only when this completes. */
     final CompletableFuture<Void> slowClose = new CompletableFuture<>();
@@ -90,6 +94,7 @@ final class ScriptedBackend implements Backend {
     private LinkHandler serve(Client client, Link<?> link) {
         String name = link.getName();
         events.add("attach " + name);
+        links.add(new WeakReference<>(link));
         switch (name) {
             case "fail-attach" -> throw new IllegalStateException("broken attach");
             case "refused" -> client.refuse(link, new Refusal(AmqpError.NOT_FOUND, "no such thing"));
@@ -133,7 +138,9 @@ final class ScriptedBackend implements Backend {
             var unused = hold.thenRunAsync(() -> client.budget().release(bytes.length), client.loop());
         }
         events.add("message " + bytes.length);
-        delivery.disposition(Accepted.getInstance(), true);
+        if (!name.equals("unsettled")) {
+            delivery.disposition(Accepted.getInstance(), true);
+        }
     }
 
     private void send(Client client, Sender link) {
@@ -144,7 +151,11 @@ final class ScriptedBackend implements Backend {
                 return;
             }
             ProtonBuffer message = ProtonBufferAllocator.defaultAllocator().copy(new byte[10_000]);
-            link.next().setTag(new byte[1]).settle().writeBytes(message);
+            OutgoingDelivery delivery = link.next().setTag(new byte[1]);
+            if (!link.getName().equals("unsettled")) {
+                delivery.settle();
+            }
+            delivery.writeBytes(message);
         }
     }
 }
