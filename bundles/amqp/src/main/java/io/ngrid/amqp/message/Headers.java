@@ -1,6 +1,7 @@
 package io.ngrid.amqp.message;
 
 import io.ngrid.api.Names;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,9 @@ final class Headers {
     /** How clients without JMS state the kind of a destination. */
     private static final Pattern PREFIXED = Pattern.compile("(?s)(queue|topic):(?://)?+(.+)");
 
+    /** The largest name or value that the cluster stores as a header. A longer property is only in the message. */
+    static final int MAX_BYTES = 65_536;
+
     private Headers() {}
 
     /** The application properties that have a text form, and the standard fields that a worker needs to reply. */
@@ -34,9 +38,13 @@ final class Headers {
 
     private static void put(Map<String, String> headers, String name, @Nullable Object value) {
         String text = text(value);
-        if (text != null && !name.isEmpty()) {
+        if (text != null && !name.isEmpty() && fits(name) && fits(text)) {
             headers.put(name, text);
         }
+    }
+
+    private static boolean fits(String text) {
+        return text.length() <= MAX_BYTES / 3 || text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
     }
 
     static @Nullable String text(@Nullable Object value) {

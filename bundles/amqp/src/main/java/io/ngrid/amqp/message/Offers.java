@@ -54,7 +54,8 @@ final class Offers {
         }
         long ttl = Message.millis(message.header(Section.TTL));
         long expiry = Message.millis(message.field(Section.EXPIRY_TIME));
-        long left = Math.min(ttl > 0 ? ttl : Long.MAX_VALUE, expiry != 0 ? until(expiry, now) : Long.MAX_VALUE);
+        // The expiry time is negative if a client has added a time to live such as Long.MAX_VALUE to its clock.
+        long left = Math.min(ttl > 0 ? ttl : Long.MAX_VALUE, expiry > 0 ? until(expiry, now) : Long.MAX_VALUE);
         if (left <= delay) {
             return options.withTimeToLive(NO_TIME);
         }

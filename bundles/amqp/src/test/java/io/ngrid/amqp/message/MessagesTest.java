@@ -287,6 +287,9 @@ class MessagesTest {
         assertThat(options(ttl(2_000), expiring(3_000)).timeToLive()).contains(Duration.ofSeconds(2));
         assertThat(options(ttl(0), expiring(-NOW)).timeToLive()).isEmpty();
         assertThat(options(expiring(Long.MAX_VALUE - NOW)).timeToLive()).isEmpty();
+        assertThat(options(expiring(Long.MAX_VALUE)).timeToLive())
+                .as("an expiry time that has overflowed")
+                .isEmpty();
         assertThat(options(annotation("x-opt-delivery-time", NOW + 700)).delay())
                 .hasMillis(700);
         assertThat(options(annotation("x-opt-delivery-time", new Date(NOW + 700)))

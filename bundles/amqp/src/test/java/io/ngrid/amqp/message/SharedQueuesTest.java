@@ -86,6 +86,20 @@ class SharedQueuesTest {
     }
 
     @Test
+    void aPropertyThatIsTooLongForAHeaderStaysInItsMessage() throws Exception {
+        DistributedQueue<String> traces = declare("traces", Codecs.string());
+        String longest = "é".repeat(Headers.MAX_BYTES / 2);
+        TextMessage message = session.createTextMessage("failed");
+        message.setStringProperty("longest", longest);
+        message.setStringProperty("trace", longest + "x");
+        producer.send(session.createQueue("traces"), message);
+        producer.send(session.createQueue("traces"), message);
+
+        assertThat(next(traces).headers()).containsEntry("longest", longest).doesNotContainKey("trace");
+        assertThat(receive("traces").getStringProperty("trace")).isEqualTo(longest + "x");
+    }
+
+    @Test
     void aWorkerWithClassesAnswersARequest() throws Exception {
         DistributedQueue<Order> orders = declare("orders_x2F_eu", JsonCodecs.of(Order.class));
         Queue address = session.createQueue("orders/eu");
