@@ -68,7 +68,7 @@ final class Feeds {
     private Feed read(Attach attach, String address, QueueSettings queue, SourceRequest request) {
         Selector stored = directory.selectors.of(queue);
         Selector asked = request.selector();
-        Selector selector = stored.isAll() ? asked : stored.and(asked);
+        Selector selector = stored.isAll() ? asked : asked.isAll() ? stored : stored.and(asked);
         QueueFeed.Mode mode = request.copying()
                 ? QueueFeed.Mode.BROWSING
                 : asked.isAll() && !stored.isAll() ? QueueFeed.Mode.DISCARDING : QueueFeed.Mode.SELECTING;
@@ -93,7 +93,7 @@ final class Feeds {
         CompletableFuture<OwnedTemporary> owned =
                 id == null ? subscription.open() : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
         return owned.thenCompose(queue -> attach.holdings.step(node -> {
-            Feed feed = subscriptionFeed(attach, address, Catalog.require(node, queue.name()), selector);
+            Feed feed = subscriptionFeed(attach, address, Catalog.require(node, queue.name()), selector.asPublished());
             queue.onLost(() -> endIfGone(attach, feed));
             return feed;
         }));

@@ -50,7 +50,7 @@ final class Selectors {
 
     private static Selector parse(String queue, String text) {
         try {
-            return Selector.parse(text);
+            return Selector.parse(text).asPublished();
         } catch (Refusal e) {
             LoggerFactory.getLogger(Selectors.class)
                     .warn(

@@ -3,6 +3,7 @@ package io.ngrid.amqp.selector;
 import io.ngrid.amqp.message.Message;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,18 +13,26 @@ final class Evaluation {
     private static final Pattern INTEGER = Pattern.compile("[+-]?\\d{1,18}");
     private static final Pattern DECIMAL = Pattern.compile("[+-]?\\d++(\\.\\d++)?([eE][+-]?\\d++)?");
     private static final int MAX_NUMBER_LENGTH = 40;
+    private static final Map<String, Object> FIRST_DELIVERY = Map.of("JMSRedelivered", false, "JMSXDeliveryCount", 1L);
 
     private final Message message;
+    private boolean asPublished;
     private int steps;
 
     Evaluation(Message message) {
         this.message = message;
     }
 
+    /** Makes the rest of this evaluation ignore earlier deliveries. */
+    Evaluation asPublished() {
+        asPublished = true;
+        return this;
+    }
+
     /** A property, with the AMQP types that selectors lack converted to the nearest that they have. */
     @Nullable
     Object property(String name) {
-        Object value = message.property(name);
+        Object value = asPublished && FIRST_DELIVERY.containsKey(name) ? FIRST_DELIVERY.get(name) : message.property(name);
         if (value instanceof BigInteger number) {
             return number.bitLength() < Long.SIZE ? (Object) number.longValue() : (Object) number.doubleValue();
         }

@@ -87,6 +87,16 @@ public final class Selector {
         return new Selector(both.condition, both.term, both.costly, excluded != null ? excluded : other.excluded);
     }
 
+    /**
+     * Returns a selector that sees each message as it was published. A subscription selects a message once, and must not
+     * discard it after a failed delivery.
+     */
+    public Selector asPublished() {
+        return isAll()
+                ? this
+                : new Selector(condition, evaluation -> term.evaluate(evaluation.asPublished()), costly, excluded);
+    }
+
     /** Whether the condition is true, as opposed to false or unknown. Never throws. */
     public boolean matches(Message message) {
         return (excluded == null || !excluded.equals(message.origin()))

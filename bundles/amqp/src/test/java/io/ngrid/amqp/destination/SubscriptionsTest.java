@@ -214,6 +214,23 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
     }
 
     @Test
+    void aRedeliveredMessageStaysInTheSubscriptionThatHasSelectedIt() throws Exception {
+        Session session = connect(0, "redelivering").createSession(Session.SESSION_TRANSACTED);
+        Topic topic = session.createTopic("redelivered");
+        String selector = "JMSXDeliveryCount = 1 AND NOT JMSRedelivered";
+        List<MessageConsumer> consumers = List.of(
+                session.createDurableConsumer(topic, "s", selector, false), session.createConsumer(topic, selector));
+        send(session, topic, "kept");
+        session.commit();
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            for (MessageConsumer consumer : consumers) {
+                assertThat(text(consumer)).isEqualTo("kept");
+            }
+            session.rollback();
+        }
+    }
+
+    @Test
     void aConsumerWithAnOutdatedSelectorDiscardsNothing() throws Exception {
         DistributedTopic<String> topic = node(0).topic("outdated", Codecs.string());
         topic.publish("creates the topic");
