@@ -41,6 +41,7 @@ final class Dispatcher {
     private final Outbox outbox;
     private final Following following;
     private final BooleanSupplier paused;
+    private final BooleanSupplier keepsCredit;
 
     /** Completes when the latest read has been dealt with. */
     private CompletableFuture<?> reading = DONE;
@@ -62,7 +63,8 @@ final class Dispatcher {
             Reader reader,
             Leases leases,
             Settler settler,
-            BooleanSupplier paused) {
+            BooleanSupplier paused,
+            BooleanSupplier keepsCredit) {
         this.client = client;
         this.link = link;
         this.feed = feed;
@@ -70,6 +72,7 @@ final class Dispatcher {
         this.leases = leases;
         this.settler = settler;
         this.paused = paused;
+        this.keepsCredit = keepsCredit;
         this.outbox = new Outbox(client, link, settler);
         this.following = new Following(client, this::wake);
     }
@@ -113,7 +116,7 @@ final class Dispatcher {
         if (!leases.hasGroups()) {
             following.clear();
         }
-        boolean wants = outbox.isEmpty() && outbox.isOpen() && !paused.getAsBoolean();
+        boolean wants = outbox.isEmpty() && outbox.isOpen() && credit() > 0 && !paused.getAsBoolean();
         boolean follows = wants && leases.hasGroups() && following.isDue();
         if (!wants || follows || link.isDraining()) {
             stop.complete(null);
@@ -165,7 +168,14 @@ final class Dispatcher {
 
     /** It does not wait for memory, which its own connection's messages for this full queue may occupy. */
     private int wanted() {
-        return client.budget().hasRoom() ? link.getCredit() : 1;
+        return client.budget().hasRoom() ? credit() : 1;
+    }
+
+    /** Returns the credit that may be used. The last is never kept from a client that would otherwise have no message. */
+    private int credit() {
+        int credit = link.getCredit();
+        boolean keeps = keepsCredit.getAsBoolean() && !link.isDraining() && (credit > 1 || link.hasUnsettled());
+        return keeps ? credit - 1 : credit;
     }
 
     private CompletableFuture<?> read() {
@@ -227,7 +237,7 @@ final class Dispatcher {
         problem = "";
         CompletableFuture<?> taken = DONE;
         long bytes = 0;
-        int credit = closed || outdated || paused.getAsBoolean() ? 0 : link.getCredit();
+        int credit = closed || outdated || paused.getAsBoolean() ? 0 : credit();
         Set<String> returnedGroups = new HashSet<>();
         for (Batch.Item item : batch.items()) {
             if (item.delivery() == null) {

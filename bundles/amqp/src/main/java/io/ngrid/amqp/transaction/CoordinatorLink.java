@@ -48,6 +48,7 @@ final class CoordinatorLink implements LinkHandler {
     private final Map<Long, Binary> declared = new HashMap<>();
     private final Set<Transaction> discharging = new HashSet<>();
     private boolean late;
+    private boolean rolledBackWithoutDrain;
     private boolean closed;
 
     CoordinatorLink(Client client, Transactions transactions, Receiver link) {
@@ -58,6 +59,9 @@ final class CoordinatorLink implements LinkHandler {
 
     CoordinatorLink open() {
         late = QpidJms.is(client) && link.getSession().senders().stream().anyMatch(Sender::hasUnsettled);
+        if (QpidJms.is(client)) {
+            transactions.beginFirst(link.getSession());
+        }
         link.setSource(link.getRemoteSource());
         link.setTarget(new Coordinator()
                 .setCapabilities(
@@ -89,6 +93,10 @@ final class CoordinatorLink implements LinkHandler {
         if (declare.getGlobalId() != null) {
             throw new Refusal(AmqpError.NOT_IMPLEMENTED, "NGrid supports only local transactions, not XA.");
         }
+        if (rolledBackWithoutDrain) {
+            endAfterDoubt();
+            return;
+        }
         Binary id = transactions.declare();
         declared.put(Transactions.number(id), id);
         answer(delivery, new Declared().setTxnId(id));
@@ -108,11 +116,29 @@ final class CoordinatorLink implements LinkHandler {
                 "A transacted session has received messages outside a transaction after a failover. Connect again."));
     }
 
+    /**
+     * Qpid JMS rolls back when its application commits a transaction that a failover has interrupted. It then releases
+     * its prefetched messages but still delivers them, so they would be processed twice. Only the end of the connection
+     * makes it drop them. The declaration is not answered, so that the application cannot receive one before that.
+     */
+    private void endAfterDoubt() {
+        client.abort(new Refusal(
+                ConnectionError.CONNECTION_FORCED,
+                "A transacted session has kept its prefetched messages after a failover and a rollback. Connect again."));
+    }
+
+    private boolean hasConsumerWithCredit() {
+        return link.getSession().senders().stream()
+                .anyMatch(consumer -> consumer.isLocallyOpen() && consumer.isRemotelyOpen() && consumer.getCredit() > 0);
+    }
+
     private void discharge(IncomingDelivery delivery, Discharge discharge) {
         Binary id = declared.remove(Transactions.number(discharge.getTxnId()));
         if (id == null) {
             throw new Refusal(TransactionErrors.UNKNOWN_ID, "This link has no open transaction with that ID.");
         }
+        rolledBackWithoutDrain =
+                transactions.endFirst(link.getSession()) && discharge.getFail() && hasConsumerWithCredit();
         Transaction transaction = transactions.discharge(id);
         discharging.add(transaction);
         CompletableFuture<@Nullable Refusal> outcome =
@@ -169,6 +195,7 @@ final class CoordinatorLink implements LinkHandler {
     @Override
     public CompletionStage<?> close(End end) {
         closed = true;
+        transactions.endFirst(link.getSession());
         List<CompletableFuture<?>> ends = new ArrayList<>();
         for (Binary id : declared.values()) {
             ends.add(transactions.discharge(id).rollBack());

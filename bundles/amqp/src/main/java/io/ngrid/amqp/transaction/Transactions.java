@@ -6,8 +6,11 @@ import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.engine.Session;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -18,6 +21,7 @@ public final class Transactions {
     private final Client client;
     private final Grid grid;
     private final Map<Long, Transaction> open = new HashMap<>();
+    private final Set<Session> possiblyInDoubt = new HashSet<>();
     private long lastId;
 
     /** Includes those that are being discharged. */
@@ -45,6 +49,23 @@ public final class Transactions {
             throw new Refusal(TransactionErrors.UNKNOWN_ID, "This connection has no open transaction with that ID.");
         }
         return transaction;
+    }
+
+    /**
+     * Returns whether a session of Qpid JMS is in its first transaction, which may continue one from before a failover.
+     * Its consumers must then keep some credit, so that a regular rollback can be recognized by its drain.
+     */
+    public boolean mayBeInDoubt(Session session) {
+        return possiblyInDoubt.contains(session);
+    }
+
+    void beginFirst(Session session) {
+        possiblyInDoubt.add(session);
+    }
+
+    /** Returns whether the session was in its first transaction. */
+    boolean endFirst(Session session) {
+        return possiblyInDoubt.remove(session);
     }
 
     Binary declare() {

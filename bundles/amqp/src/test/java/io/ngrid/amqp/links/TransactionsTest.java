@@ -20,6 +20,9 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
 import java.nio.file.Path;
+import io.ngrid.api.ClientLink;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -308,6 +311,35 @@ class TransactionsTest extends LinksFixture {
         session.beginTransaction();
         awaitInFlight(queue, 0);
         assertThat(queue).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 100})
+    void aCommitThatAFailoverHasInterruptedDoublesNothing(int prefetch) throws Exception {
+        name += prefetch;
+        DistributedQueue<String> queue = queue();
+        queue.offerAll(numbers(0, 8));
+        Session session = cluster.jms(cluster.failoverUri(1) + "&jms.prefetchPolicy.all=" + prefetch, AmqpCluster.USER)
+                .createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = consumer(session);
+        next(consumer);
+        cluster.restartServer(1);
+        await().until(() -> links(1, ClientLink.Role.CONSUMER).stream().anyMatch(link -> link.unsettled() > 1));
+        next(consumer);
+        assertThatThrownBy(session::commit).isInstanceOf(TransactionRolledBackException.class);
+
+        List<String> committed = new ArrayList<>();
+        while (committed.size() < 8) {
+            String text = text(next(consumer));
+            try {
+                session.commit();
+                committed.add(text);
+            } catch (TransactionRolledBackException e) {
+                // The client can find another transaction in doubt while it connects again.
+            }
+        }
+        assertThat(committed).containsExactlyInAnyOrderElementsOf(numbers(0, 8));
+        assertGone(queue);
     }
 
     @Test
