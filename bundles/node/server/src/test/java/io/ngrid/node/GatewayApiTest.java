@@ -78,7 +78,7 @@ class GatewayApiTest {
     void attachmentFollowsItsElement() throws InterruptedException {
         DistributedQueue<String> queue = queue("attached");
         DistributedQueue<String> target = queue("moved");
-        target.size();
+        assertThat(target.size()).isZero();
         byte[] attachment = {1, 2, 3};
         String large = "x".repeat(OfferOptions.MAX_HEADER_LENGTH + 1);
         Map<String, String> headers = Map.of("own", "wins", "large", large);
