@@ -125,6 +125,7 @@ public final class AmqpConfig {
         }
         authenticator = builder.authenticator != null ? builder.authenticator : (user, password) -> Set.of();
         grants = Map.copyOf(builder.grants);
+        grants.forEach((grant, patterns) -> patterns.forEach(pattern -> checkPattern(grant, pattern)));
     }
 
     /** A name that cannot be resolved now is checked when the server opens its port. */
@@ -133,6 +134,15 @@ public final class AmqpConfig {
             return !InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
             return false;
+        }
+    }
+
+    /** Refuses the syntax of other brokers, which would silently match nothing. */
+    private static void checkPattern(Grant grant, String pattern) {
+        if (pattern.matches("(queue|topic):.*|(.*\\.)?[>#]")) {
+            throw new ConfigurationException("role." + grant.role() + "."
+                    + grant.permission().name().toLowerCase(Locale.ROOT) + " = " + Printable.value(pattern)
+                    + " is not allowed: a pattern applies to queues and topics alike, and its only wildcard is *");
         }
     }
 

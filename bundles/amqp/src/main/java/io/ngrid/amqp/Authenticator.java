@@ -3,6 +3,7 @@ package io.ngrid.amqp;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -31,7 +32,8 @@ public interface Authenticator {
      * @return the authenticator
      */
     static Authenticator of(String user, String password, String... roles) {
-        byte[] expected = password.getBytes(StandardCharsets.UTF_8);
+        byte[] expected =
+                Objects.requireNonNull(password, "the password is not set").getBytes(StandardCharsets.UTF_8);
         Set<String> granted = Set.copyOf(List.of(roles));
         return (name, given) ->
                 MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), expected) && name.equals(user)

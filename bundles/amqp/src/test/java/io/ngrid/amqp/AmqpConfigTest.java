@@ -65,6 +65,8 @@ class AmqpConfigTest {
     @CsvSource({
         "prot,1,prot is not a setting",
         "role.a.read,*,role.a.read is not a setting",
+        "role.a.send,topic:news,role.a.send = topic:news is not allowed",
+        "role.a.send,sales.>,only wildcard",
         "port,65536,port = 65536 is not allowed",
         "port,-1,port = -1 is not allowed",
         "insecure,yes,true or false",

@@ -75,6 +75,14 @@ final class Catalog {
                 .findFirst();
     }
 
+    /** Returns the queue for which a name is the default name of the dead-letter queue. */
+    static Optional<String> impliedOrigin(String name) {
+        return Optional.of(name)
+                .filter(letters -> !Names.isTopic(letters) && letters.endsWith(DEAD_LETTERS))
+                .map(letters -> letters.substring(0, letters.length() - DEAD_LETTERS.length()))
+                .filter(origin -> !origin.isEmpty());
+    }
+
     private static boolean holdsDeadLetters(String name, QueueSettings of) {
         String configured = of.deliveries().deadLetters();
         if (configured != null || !name.endsWith(DEAD_LETTERS)) {

@@ -9,17 +9,22 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates, replaces and deletes the queues of durable subscriptions for one client. All methods block, and are safe to repeat. Only
  * the sole holder of a subscription's {@link Claim} may change it.
  */
 final class DurableSubscriptions {
+    private static final Logger LOG = LoggerFactory.getLogger(DurableSubscriptions.class);
+
     private final Client client;
 
     DurableSubscriptions(Client client) {
@@ -92,9 +97,14 @@ final class DurableSubscriptions {
         }
     }
 
-    private static void delete(NGridNode node, String queue) {
+    private void delete(NGridNode node, String queue) {
         try {
             node.deleteQueue(queue, true);
+            LOG.info(
+                    "connection={} user=\"{}\" event=subscription_deleted name={}: the client has unsubscribed, or changed the topic or selector",
+                    client.id(),
+                    Printable.value(client.user()),
+                    queue);
         } catch (NotExecutedException e) {
             Catalog.catchUp(node);
             if (node.queueSettings(queue).isPresent()) {

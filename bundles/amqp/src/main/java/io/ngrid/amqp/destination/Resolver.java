@@ -9,10 +9,18 @@ import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds or creates the destinations that one client names, as far as its roles allow. All methods block. */
 final class Resolver {
+    /** Composite destinations, destination options and wildcards, as ActiveMQ and Artemis write them. */
+    private static final Pattern FOREIGN_SYNTAX = Pattern.compile(",|\\?[\\w.]{1,100}=|(^|\\.)[*>#]($|\\.)");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Resolver.class);
+
     private final Client client;
 
     Resolver(Client client) {
@@ -54,7 +62,24 @@ final class Resolver {
     private QueueSettings create(NGridNode node, Address address, String name) {
         boolean enabled = client.config().autoCreate();
         if (enabled && client.isAllowed(Permission.CREATE, address.canonical())) {
-            return Catalog.create(node, name);
+            if (FOREIGN_SYNTAX.matcher(address.text()).find()) {
+                throw new Refusal(
+                        AmqpError.NOT_FOUND,
+                        "There is no destination " + Printable.value(address.text())
+                                + ", and addresses cannot have wildcards, lists or options. If the name is meant literally, an"
+                                + " administrator can create it as " + address.name() + ".");
+            }
+            Catalog.impliedOrigin(name)
+                    .filter(origin -> node.queueSettings(origin).isEmpty())
+                    .ifPresent(origin ->
+                            create(node, new Address(Addresses.toAddress(origin), Address.Kind.QUEUE), origin));
+            QueueSettings created = Catalog.create(node, name);
+            LOG.info(
+                    "connection={} user=\"{}\" event=destination_created name={}",
+                    client.id(),
+                    Printable.value(client.user()),
+                    name);
+            return created;
         }
         String kind = Names.isTopic(name) ? "topic" : "queue";
         throw new Refusal(

@@ -46,6 +46,9 @@ public interface Client {
      */
     void onMessage(Receiver link, BiConsumer<IncomingDelivery, byte[]> handler);
 
+    /** Discards each message that exceeds the size limit, and then calls a handler. Without one, such a message ends the link. */
+    void onOversized(Receiver link, BiConsumer<IncomingDelivery, Refusal> handler);
+
     /** Returns whether the user's roles have a permission for an address, as clients write it. Any thread. */
     boolean isAllowed(Permission permission, String address);
 

@@ -86,6 +86,7 @@ final class ProducerLink implements LinkHandler {
         link.setSenderSettleMode(link.getRemoteSenderSettleMode());
         link.setReceiverSettleMode(ReceiverSettleMode.FIRST);
         client.onMessage(link, this::onMessage);
+        client.onOversized(link, this::onOversized);
         var unused = destinations
                 .target(link)
                 .whenComplete((found, failure) -> client.loop(link).execute(() -> opened(found, failure)));
@@ -102,6 +103,18 @@ final class ProducerLink implements LinkHandler {
         }
         target = found.orElse(null);
         link.open();
+        replenish();
+    }
+
+    /** Keeps the link, because Qpid JMS does not check the announced limit, and never replaces the producer of a context. */
+    private void onOversized(IncomingDelivery delivery, Refusal refusal) {
+        Transaction transaction = delivery.getRemoteState() instanceof TransactionalState state
+                ? transactions.get(state.getTxnId())
+                : null;
+        if (transaction == null && delivery.isRemotelySettled()) {
+            throw refusal; // only the end of the link can tell this client
+        }
+        refuse(delivery, transaction, refusal);
         replenish();
     }
 
@@ -252,6 +265,9 @@ final class ProducerLink implements LinkHandler {
         closed = true;
         cancelMemoryTimeout();
         if (end == End.LOST) {
+            if (latestTransaction != null) { // its client may commit without noticing that messages were discarded
+                latestTransaction.failIfOpen("A link on which it was sending has failed.");
+            }
             uncommitted.keySet().stream()
                     .filter(send -> !send.delivery.isRemotelySettled())
                     .forEach(send -> send.dropped = true);

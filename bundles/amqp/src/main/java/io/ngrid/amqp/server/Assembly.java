@@ -18,6 +18,7 @@ final class Assembly {
     private final Memory.Account budget;
     private final List<byte[]> chunks = new ArrayList<>();
     private int size;
+    private boolean discarding;
 
     Assembly(int maxSize, Memory.Account budget) {
         this.maxSize = maxSize;
@@ -27,11 +28,18 @@ final class Assembly {
     /**
      * Takes what has arrived of a delivery, and returns the message once it is complete.
      *
+     * @param discard whether the rest of a message that is too large is discarded before it is refused
      * @throws Refusal if the message is too large
      */
-    byte @Nullable [] read(IncomingDelivery delivery) {
+    byte @Nullable [] read(IncomingDelivery delivery, boolean discard) {
         int available = delivery.available();
-        if (available > maxSize - size) {
+        if (discarding || available > maxSize - size) {
+            clear();
+            var unused = delivery.readAll();
+            discarding = discard && delivery.isPartial();
+            if (discarding) {
+                return null;
+            }
             throw new Refusal(
                     LinkError.MESSAGE_SIZE_EXCEEDED,
                     "A message is larger than message.size.max (" + maxSize + " bytes): send less, or raise it");
@@ -58,11 +66,12 @@ final class Assembly {
     }
 
     boolean isWithinMessage() {
-        return !chunks.isEmpty();
+        return discarding || !chunks.isEmpty();
     }
 
     void clear() {
-        if (isWithinMessage()) {
+        discarding = false;
+        if (!chunks.isEmpty()) {
             budget.release(size + (long) CHUNK_OVERHEAD * chunks.size());
             budget.messageEnded();
             chunks.clear();

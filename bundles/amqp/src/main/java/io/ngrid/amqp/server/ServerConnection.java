@@ -376,6 +376,11 @@ final class ServerConnection implements Client, FrameReader.Stage {
     }
 
     @Override
+    public void onOversized(Receiver link, BiConsumer<IncomingDelivery, Refusal> handler) {
+        ServerLink.of(link).onOversized(handler);
+    }
+
+    @Override
     public boolean isAllowed(Permission permission, String address) {
         return access.allows(permission, address);
     }

@@ -29,6 +29,7 @@ final class ServerLink {
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private @Nullable LinkHandler handler;
     private @Nullable BiConsumer<IncomingDelivery, byte[]> messages;
+    private @Nullable BiConsumer<IncomingDelivery, Refusal> oversized;
     private @Nullable End end;
     private boolean attaching;
     private boolean coordinator;
@@ -100,6 +101,10 @@ final class ServerLink {
         messages = consumer;
     }
 
+    void onOversized(BiConsumer<IncomingDelivery, Refusal> consumer) {
+        oversized = consumer;
+    }
+
     /** Called before the engine sees a transfer, because it does not enforce credit. */
     void beforeTransfer(Transfer transfer) {
         if (!(link instanceof Receiver)) {
@@ -140,7 +145,16 @@ final class ServerLink {
             }
             return;
         }
-        byte[] message = assembly.read(delivery);
+        byte[] message;
+        try {
+            message = assembly.read(delivery, oversized != null);
+        } catch (Refusal tooLarge) {
+            if (oversized == null) {
+                throw tooLarge;
+            }
+            oversized.accept(delivery, tooLarge);
+            return;
+        }
         if (message != null) {
             if (coordinator) {
                 ValueGuard.checkAll(message);
@@ -225,6 +239,7 @@ final class ServerLink {
         LinkHandler closing = handler;
         handler = null;
         messages = null;
+        oversized = null;
         var unused = Stages.call(() -> closing == null ? CompletableFuture.completedFuture(null) : closing.close(how))
                 .whenComplete((result, failure) -> connection.loop().execute(() -> {
                     if (failure == null) {

@@ -27,6 +27,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.qpid.protonj2.client.ReceiverOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +47,51 @@ class DestinationsTest extends ClientsOnThreeNodes {
         assertThat(text(receiver.createConsumer(receiver.createQueue("first/use"))))
                 .isEqualTo("queued");
         assertThat(settings("first_x2F_use").orElseThrow().codec()).isEqualTo("amqp");
+    }
+
+    @Test
+    void createsNoDestinationFromTheSyntaxOfAnotherBroker() throws Exception {
+        Session session = session(0, null);
+        for (String address : List.of("a,b", "news.>", "news.*.eu", "news.#", "slow?consumer.prefetchSize=1")) {
+            assertThatThrownBy(() -> session.createConsumer(session.createTopic(address)))
+                    .isInstanceOf(InvalidDestinationException.class)
+                    .hasMessageContaining("wildcards");
+        }
+        node(0).createQueue(QueueSettings.of("a_x2C_b", "string"));
+        send(session, session.createQueue("a,b"), "declared");
+        assertThat(node(0).queue("a_x2C_b", Codecs.string())).containsExactly("declared");
+    }
+
+    @Test
+    void consumerOfDeadLettersCanStartFirst() throws Exception {
+        Session session = session(1, null);
+        MessageConsumer letters = session.createConsumer(session.createQueue("early.dlq"));
+        send(session, session.createQueue("early"), "bad");
+        cluster.proton(2)
+                .openReceiver("early", new ReceiverOptions().autoAccept(false))
+                .receive(30, TimeUnit.SECONDS)
+                .reject("test:bad", "bad");
+        assertThat(text(letters)).isEqualTo("bad");
+    }
+
+    @Test
+    void oversizedMessageLeavesTheProducerUsableAndFailsItsTransaction() throws Exception {
+        String url = "amqp://127.0.0.1:"
+                + extraServer(node(1), config -> config.messageSizeMax(100_000)).port();
+        Session session = connect(url, "admin", null).createSession();
+        MessageProducer producer = session.createProducer(session.createQueue("sizes"));
+        String large = "x".repeat(500_000);
+        assertThatThrownBy(() -> producer.send(session.createTextMessage(large)))
+                .hasMessageContaining("message.size.max");
+
+        Session transacted = connect(url, "admin", null).createSession(Session.SESSION_TRANSACTED);
+        MessageProducer parts = transacted.createProducer(session.createQueue("sizes"));
+        parts.send(session.createTextMessage("first part"));
+        parts.send(session.createTextMessage(large));
+        assertThatThrownBy(transacted::commit).hasMessageContaining("message.size.max");
+
+        producer.send(session.createTextMessage("small"));
+        assertThat(text(session.createConsumer(session.createQueue("sizes")))).isEqualTo("small");
     }
 
     @Test
