@@ -11,7 +11,7 @@ import { button, card, facts, faint } from "./widgets.js";
 /** @typedef {"queue" | "topic" | "map"} Kind */
 
 /** The codecs for which the server can encode what a user types. */
-export const TEXT_CODECS = ["string", "bytes", "json", "amqp"];
+export const TEXT_CODECS = ["string", "bytes", "json", "ngrid.amqp"];
 
 /**
  * Opens a form once the server has described the settings.

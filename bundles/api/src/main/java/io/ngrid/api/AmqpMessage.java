@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An element with the codec {@code amqp}: a whole AMQP 1.0 message, as JMS and other clients send it. This class gives access to its body. Its
+ * An element with the codec {@code ngrid.amqp}: a whole AMQP 1.0 message, as JMS and other clients send it. This class gives access to its body. Its
  * properties are the {@linkplain Delivery#headers headers} of the element. Immutable.
  *
  * <pre>{@code
@@ -33,7 +33,7 @@ public final class AmqpMessage {
     }
 
     /**
-     * Returns the codec {@code amqp}. It needs no AMQP server or library.
+     * Returns the codec {@code ngrid.amqp}. It needs no AMQP server or library.
      *
      * @return the codec, which is thread-safe
      */
@@ -131,7 +131,7 @@ public final class AmqpMessage {
     private static final class WholeMessage implements Codec<AmqpMessage> {
         @Override
         public String name() {
-            return "amqp";
+            return "ngrid.amqp";
         }
 
         @Override

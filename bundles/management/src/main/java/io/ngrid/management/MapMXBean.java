@@ -34,11 +34,13 @@ public interface MapMXBean {
     @Nullable
     String getText(@Description("The key, as 'keys' shows it.") String key);
 
-    @Description("Puts a value and returns the previous one, or null. Requires the string, bytes, json or amqp codec.")
+    @Description(
+            "Puts a value and returns the previous one, or null. Requires the string, bytes, json or ngrid.amqp codec.")
     @Nullable
     String putText(@Description("The key.") String key, @Description("The new value.") String value);
 
-    @Description("Removes a key and returns its value, or null. Requires the string, bytes, json or amqp key codec.")
+    @Description(
+            "Removes a key and returns its value, or null. Requires the string, bytes, json or ngrid.amqp key codec.")
     @Nullable
     String removeText(@Description("The key.") String key);
 

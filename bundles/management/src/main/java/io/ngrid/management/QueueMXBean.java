@@ -111,7 +111,7 @@ public interface QueueMXBean {
     String getFilter();
 
     @Description(
-            "Offers a text element and returns false if the queue is full. Requires the string, bytes, json or amqp codec.")
+            "Offers a text element and returns false if the queue is full. Requires the string, bytes, json or ngrid.amqp codec.")
     boolean offerText(@Description("The element.") String text);
 
     @Description("Offers a text element with options. Returns ADDED, DUPLICATE or FULL.")

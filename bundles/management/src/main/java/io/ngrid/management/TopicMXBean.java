@@ -36,7 +36,7 @@ public interface TopicMXBean {
     List<String> getFullSubscriptions();
 
     @Description(
-            "Publishes a text, and returns 'published' or 'duplicate'. Requires the string, bytes, json or amqp codec.")
+            "Publishes a text, and returns 'published' or 'duplicate'. Requires the string, bytes, json or ngrid.amqp codec.")
     String publishText(
             @Description("The element.") String text,
             @Description(

@@ -34,7 +34,7 @@ record ClientBundle(String bundle, ClassLoader loader) {
         return switch (name) {
             case "bytes" -> Codecs.bytes();
             case "string" -> Codecs.string();
-            case "amqp" -> AmqpMessage.codec();
+            case "ngrid.amqp" -> AmqpMessage.codec();
             // Under the recorded names, so that a rename in the file is not mistaken for a reordering.
             case "kryo" ->
                 Codecs.withClassNames(

@@ -88,7 +88,7 @@ public final class CodecServices implements ServiceTrackerCustomizer<Object, Cod
 
     private static String name(ServiceReference<Object> reference) {
         String name = Names.check("codec", String.valueOf(reference.getProperty(NAME)));
-        if (List.of("string", "bytes", "kryo", "amqp").contains(name.toLowerCase(Locale.ROOT))) {
+        if (List.of("string", "bytes", "kryo", "ngrid.amqp").contains(name.toLowerCase(Locale.ROOT))) {
             throw new ConfigurationException(
                     NAME + " = " + name + " is not allowed: it is the name of a built-in codec");
         }

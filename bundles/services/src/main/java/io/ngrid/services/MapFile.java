@@ -38,7 +38,8 @@ public final class MapFile extends DeclaredFiles<MapSettings> {
 
         @AttributeDefinition(
                 name = "key.codec",
-                description = "Codec of the keys: string, bytes, kryo, json, amqp, or the name of a codec service.")
+                description =
+                        "Codec of the keys: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service.")
         String key_codec() default "string";
 
         @AttributeDefinition(
@@ -50,7 +51,8 @@ public final class MapFile extends DeclaredFiles<MapSettings> {
 
         @AttributeDefinition(
                 name = "value.codec",
-                description = "Codec of the values: string, bytes, kryo, json, amqp, or the name of a codec service.")
+                description =
+                        "Codec of the values: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service.")
         String value_codec() default "string";
 
         @AttributeDefinition(

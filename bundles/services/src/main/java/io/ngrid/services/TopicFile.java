@@ -37,7 +37,8 @@ public final class TopicFile extends DeclaredFiles<TopicSettings> {
         String name();
 
         @AttributeDefinition(
-                description = "Codec of the elements: string, bytes, kryo, json, amqp, or the name of a codec service.")
+                description =
+                        "Codec of the elements: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service.")
         String codec() default "string";
 
         @AttributeDefinition(

@@ -55,7 +55,7 @@ class TopicServiceTest {
     @Test
     void theCodecAmqpNeedsNoService() {
         DistributedTopic<AmqpMessage> news =
-                fixture.service(ObjectKind.TOPIC, "news", TopicSettings.of("news", "amqp"));
+                fixture.service(ObjectKind.TOPIC, "news", TopicSettings.of("news", "ngrid.amqp"));
         DistributedQueue<AmqpMessage> reader = news.subscribe("reader", HeaderFilter.ALL);
         news.publish(AmqpMessage.ofText("tea"));
         assertThat(reader.remove().text()).contains("tea");

@@ -8,19 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that takes map settings as options. */
 abstract class MapSettingsCommand extends NodeCommand {
-    @Option(name = "--key-codec", description = "Key codec: string, bytes, json, kryo or amqp")
+    @Option(name = "--key-codec", description = "Key codec: string, bytes, json, kryo or ngrid.amqp")
     @Completion(
             value = StringsCompleter.class,
-            values = {"string", "bytes", "json", "kryo", "amqp"})
+            values = {"string", "bytes", "json", "kryo", "ngrid.amqp"})
     private @Nullable String keyCodec;
 
     @Option(name = "--key-classes", description = "For key codec json or kryo: class names, separated by commas")
     private @Nullable String keyClasses;
 
-    @Option(name = "--value-codec", description = "Value codec: string, bytes, json, kryo or amqp")
+    @Option(name = "--value-codec", description = "Value codec: string, bytes, json, kryo or ngrid.amqp")
     @Completion(
             value = StringsCompleter.class,
-            values = {"string", "bytes", "json", "kryo", "amqp"})
+            values = {"string", "bytes", "json", "kryo", "ngrid.amqp"})
     private @Nullable String valueCodec;
 
     @Option(name = "--value-classes", description = "For value codec json or kryo: class names, separated by commas")

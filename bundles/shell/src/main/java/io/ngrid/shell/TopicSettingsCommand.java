@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that takes topic settings as options. */
 abstract class TopicSettingsCommand extends SettingsCommand {
-    @Option(name = "--codec", description = "Element codec: string, bytes, json, kryo or amqp")
+    @Option(name = "--codec", description = "Element codec: string, bytes, json, kryo or ngrid.amqp")
     @Completion(
             value = StringsCompleter.class,
-            values = {"string", "bytes", "json", "kryo", "amqp"})
+            values = {"string", "bytes", "json", "kryo", "ngrid.amqp"})
     private @Nullable String codec;
 
     @Option(name = "--classes", description = "For codec json or kryo: class names, separated by commas")

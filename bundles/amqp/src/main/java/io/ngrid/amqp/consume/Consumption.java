@@ -51,7 +51,15 @@ final class Consumption {
         leases = new Leases(client, grid, feed);
         settler = new Settler(client, grid, feed, leases, exclusions);
         outcomes = new Outcomes(client, feed, leases, settler, exclusions, this::resume);
-        dispatcher = new Dispatcher(client, link, feed, reader, leases, settler, outcomes::isPaused, () -> transactions.mayBeInDoubt(link.getSession()));
+        dispatcher = new Dispatcher(
+                client,
+                link,
+                feed,
+                reader,
+                leases,
+                settler,
+                outcomes::isPaused,
+                () -> transactions.mayBeInDoubt(link.getSession()));
         defaultOutcome = Objects.requireNonNullElse(link.getSource().getDefaultOutcome(), Outcomes.FAILED);
     }
 

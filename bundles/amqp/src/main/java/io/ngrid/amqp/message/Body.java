@@ -145,6 +145,6 @@ final class Body {
                 AmqpError.PRECONDITION_FAILED,
                 "The destination has the codec " + codec + ", which cannot hold " + body + ". Send "
                         + (isTextCodec(codec) ? "text" : "bytes in the format of the codec")
-                        + ", or use a destination with the codec amqp.");
+                        + ", or use a destination with the codec ngrid.amqp.");
     }
 }

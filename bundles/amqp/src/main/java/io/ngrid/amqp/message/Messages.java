@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between messages and the elements of queues that were opened with a raw codec. Usable on any thread; nothing blocks. */
 public final class Messages {
     /** The codec whose elements are whole messages. */
-    public static final String AMQP = "amqp";
+    public static final String AMQP = "ngrid.amqp";
 
     /** The application property whose value is the deduplication key of a message. */
     public static final String DEDUPLICATION_KEY = "NGRID_DEDUP_KEY";

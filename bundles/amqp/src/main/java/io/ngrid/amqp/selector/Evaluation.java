@@ -32,7 +32,8 @@ final class Evaluation {
     /** A property, with the AMQP types that selectors lack converted to the nearest that they have. */
     @Nullable
     Object property(String name) {
-        Object value = asPublished && FIRST_DELIVERY.containsKey(name) ? FIRST_DELIVERY.get(name) : message.property(name);
+        Object value =
+                asPublished && FIRST_DELIVERY.containsKey(name) ? FIRST_DELIVERY.get(name) : message.property(name);
         if (value instanceof BigInteger number) {
             return number.bitLength() < Long.SIZE ? (Object) number.longValue() : (Object) number.doubleValue();
         }

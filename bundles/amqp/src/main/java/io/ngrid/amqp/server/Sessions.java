@@ -73,7 +73,12 @@ final class Sessions implements EngineHandler {
 
     void install(Engine engine) {
         // Input passes the pipeline from its last handler to its first, which does not pass it on.
-        engine.pipeline().removeFirst().addFirst("limits", this).addFirst("flows", flows).addFirst("unsettled", unsettled).addFirst("amqp", new ProtonPerformativeHandler());
+        engine.pipeline()
+                .removeFirst()
+                .addFirst("limits", this)
+                .addFirst("flows", flows)
+                .addFirst("unsettled", unsettled)
+                .addFirst("amqp", new ProtonPerformativeHandler());
         engine.connection().senderOpenHandler(link -> attached = link).receiverOpenHandler(link -> attached = link);
     }
 

@@ -122,14 +122,16 @@ final class CoordinatorLink implements LinkHandler {
      * makes it drop them. The declaration is not answered, so that the application cannot receive one before that.
      */
     private void endAfterDoubt() {
-        client.abort(new Refusal(
-                ConnectionError.CONNECTION_FORCED,
-                "A transacted session has kept its prefetched messages after a failover and a rollback. Connect again."));
+        client.abort(
+                new Refusal(
+                        ConnectionError.CONNECTION_FORCED,
+                        "A transacted session has kept its prefetched messages after a failover and a rollback. Connect again."));
     }
 
     private boolean hasConsumerWithCredit() {
         return link.getSession().senders().stream()
-                .anyMatch(consumer -> consumer.isLocallyOpen() && consumer.isRemotelyOpen() && consumer.getCredit() > 0);
+                .anyMatch(
+                        consumer -> consumer.isLocallyOpen() && consumer.isRemotelyOpen() && consumer.getCredit() > 0);
     }
 
     private void discharge(IncomingDelivery delivery, Discharge discharge) {

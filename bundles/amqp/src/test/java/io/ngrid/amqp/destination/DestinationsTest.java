@@ -46,7 +46,7 @@ class DestinationsTest extends ClientsOnThreeNodes {
         assertThat(text(subscriber)).isEqualTo("published");
         assertThat(text(receiver.createConsumer(receiver.createQueue("first/use"))))
                 .isEqualTo("queued");
-        assertThat(settings("first_x2F_use").orElseThrow().codec()).isEqualTo("amqp");
+        assertThat(settings("first_x2F_use").orElseThrow().codec()).isEqualTo("ngrid.amqp");
     }
 
     @Test
@@ -158,11 +158,11 @@ class DestinationsTest extends ClientsOnThreeNodes {
         send(admin, admin.createQueue("secret"), "s");
         send(admin, admin.createQueue("secret/eu"), "s");
         send(admin, admin.createQueue("open"), "o");
-        node(0).createQueue(QueueSettings.of("hidden", "amqp")
+        node(0).createQueue(QueueSettings.of("hidden", "ngrid.amqp")
                 .with(DeliverySettings.UNSET.withDeadLetters("open.letters")));
         admin.createSharedDurableConsumer(admin.createTopic("secret"), "copy").close();
         admin.createConsumer(admin.createTopic("secret"));
-        String temporary = node(0).topic("secret", new RawCodec("amqp")).subscriptions().stream()
+        String temporary = node(0).topic("secret", new RawCodec("ngrid.amqp")).subscriptions().stream()
                 .map(QueueSettings::name)
                 .filter(Names::isTemporary)
                 .findFirst()
@@ -207,7 +207,7 @@ class DestinationsTest extends ClientsOnThreeNodes {
         for (int i = 0; i <= 260; i++) {
             producer.send(session.createQueue("many" + i % 260), session.createTextMessage("m"));
         }
-        assertThat(node(0).queue("many0", new RawCodec("amqp"))).hasSize(2);
+        assertThat(node(0).queue("many0", new RawCodec("ngrid.amqp"))).hasSize(2);
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SubscriptionIdTest {
     private static QueueSettings queue(String name, String topic, HeaderFilter filter) {
-        return QueueSettings.of(name, "amqp")
+        return QueueSettings.of(name, "ngrid.amqp")
                 .with(DeliverySettings.UNSET.withTopic(topic).withFilter(filter));
     }
 

@@ -55,7 +55,7 @@ class MessagesTest {
     }
 
     private static OfferOptions options(Object... sections) {
-        return element("amqp", sections).options();
+        return element("ngrid.amqp", sections).options();
     }
 
     private static Properties type(String contentType) {
@@ -108,7 +108,7 @@ class MessagesTest {
         sections.add(0, new DeliveryAnnotations(Map.of(Symbol.valueOf("hop"), 1)));
 
         assertThat(element(codec, sections.toArray()).payload()).asString(UTF_8).isEqualTo(payload);
-        for (String each : List.of(codec, "amqp")) {
+        for (String each : List.of(codec, "ngrid.amqp")) {
             Message delivered = stored(element(each, sections.toArray()), each, 0, false, NOW);
             assertThat(delivered.sections().without(Section.HEADER).bytes()).isEqualTo(kept);
         }
@@ -133,7 +133,7 @@ class MessagesTest {
         assertThatThrownBy(() -> element(codec, type(contentType), body))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContainingAll("codec " + codec, reason);
-        assertThat(element("amqp", type(contentType), body).payload()).isEqualTo(encode(type(contentType), body));
+        assertThat(element("ngrid.amqp", type(contentType), body).payload()).isEqualTo(encode(type(contentType), body));
     }
 
     @Test
@@ -264,7 +264,7 @@ class MessagesTest {
                 .withPriority(8)
                 .withTimeToLive(Duration.ofSeconds(5));
         byte[] text = AmqpMessage.codec().encode(AmqpMessage.ofText("1"));
-        Map.of("json", new byte[] {'1'}, "amqp", text).forEach((codec, payload) -> {
+        Map.of("json", new byte[] {'1'}, "ngrid.amqp", text).forEach((codec, payload) -> {
             ProtonJMessage message = decode(stored(new Element(payload, options), codec, 2, false, NOW));
             assertThat(((AmqpValue) message.getBody()).getValue()).isEqualTo("1");
             assertThat(message.getApplicationProperties().getValue()).isEqualTo(Map.of("region", "eu"));
@@ -275,7 +275,7 @@ class MessagesTest {
             assertThat(new long[] {message.getPriority(), message.getTtl(), message.getDeliveryCount()})
                     .containsExactly(8, 5_000, 2);
         });
-        for (String codec : List.of("bytes", "kryo", "string", "amqp")) {
+        for (String codec : List.of("bytes", "kryo", "string", "ngrid.amqp")) {
             Message message = stored(new Element(new byte[] {-1}, OfferOptions.NONE), codec, 0, false, NOW);
             assertThat(((Data) decode(message).getBody()).getValue()).isEqualTo(new Binary(new byte[] {-1}));
         }
@@ -307,10 +307,11 @@ class MessagesTest {
     @Test
     void acceptsButNeverDeliversAMessageWithoutTimeLeft() {
         for (Element element : List.of(
-                element("amqp", expiring(-5)), element("amqp", ttl(500), annotation("x-opt-delivery-delay", 500)))) {
+                element("ngrid.amqp", expiring(-5)),
+                element("ngrid.amqp", ttl(500), annotation("x-opt-delivery-delay", 500)))) {
             assertThat(element.options().delay()).isZero();
             assertThat(element.options().timeToLive()).contains(Duration.ofMillis(1));
-            assertThat(stored(element, "amqp", 0, false, NOW).isExpired()).isTrue();
+            assertThat(stored(element, "ngrid.amqp", 0, false, NOW).isExpired()).isTrue();
         }
     }
 
@@ -325,7 +326,7 @@ class MessagesTest {
             assertThat(decode(late).getExpiryTime()).isZero();
             assertThat(decode(late).getTtl()).isZero();
         }
-        Message slow = stored(element("amqp", expiring(20)), "amqp", 0, false, NOW + 25);
+        Message slow = stored(element("ngrid.amqp", expiring(20)), "ngrid.amqp", 0, false, NOW + 25);
         assertThat(decode(slow).getExpiryTime()).isEqualTo(NOW + 20);
     }
 
@@ -352,13 +353,15 @@ class MessagesTest {
         assertThat(options(new ApplicationProperties(Map.of("_AMQ_DUPL_ID", "a", "NGRID_DEDUP_KEY", "b")))
                         .deduplicationKey())
                 .contains("b");
-        assertThat(Messages.toElement(message(id), "amqp", true, null).options().deduplicationKey())
+        assertThat(Messages.toElement(message(id), "ngrid.amqp", true, null)
+                        .options()
+                        .deduplicationKey())
                 .contains("ID:1");
-        assertThat(Messages.toElement(message(TEXT), "amqp", true, null)
+        assertThat(Messages.toElement(message(TEXT), "ngrid.amqp", true, null)
                         .options()
                         .deduplicationKey())
                 .isEmpty();
-        OfferOptions both = Messages.toElement(message(id, property("_AMQ_DUPL_ID", "a")), "amqp", true, null)
+        OfferOptions both = Messages.toElement(message(id, property("_AMQ_DUPL_ID", "a")), "ngrid.amqp", true, null)
                 .options();
         assertThat(both.deduplicationKey()).contains("a");
         assertThat(both.isDuplicateOmitted()).isTrue();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Covers both readers of messages: the server's, and that of the codec {@code amqp}. */
+/** Covers both readers of messages: the server's, and that of the codec {@code ngrid.amqp}. */
 class ParsingTest {
     private static AmqpMessage read(Object... sections) {
         return AmqpMessage.codec().decode(Samples.message(sections).bytes());
@@ -151,8 +151,11 @@ class ParsingTest {
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            accepted +=
-                    deliver(bytes, List.of("amqp", "string", "json", "bytes").get(i % 4)) ? 1 : 0;
+            accepted += deliver(
+                            bytes,
+                            List.of("ngrid.amqp", "string", "json", "bytes").get(i % 4))
+                    ? 1
+                    : 0;
         }
         assertThat(accepted).isBetween(500, 9_500);
     }

@@ -41,7 +41,7 @@ public final class Samples {
 
     /** The first delivery of a message that a client has sent. */
     public static Message sentBy(String origin, Message message) {
-        return stored(Messages.toElement(message, "amqp", false, origin), "amqp", 0, false, NOW);
+        return stored(Messages.toElement(message, "ngrid.amqp", false, origin), "ngrid.amqp", 0, false, NOW);
     }
 
     static Message stored(Messages.Element element, String codec, int attempts, boolean dead, long now) {

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the body of an element with the codec {@code amqp}. Its properties are shown as the headers of the element. */
+/** Shows the body of an element with the codec {@code ngrid.amqp}. Its properties are shown as the headers of the element. */
 final class AmqpBodies {
     private static final String JAVA_OBJECT = "application/x-java-serialized-object";
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Contents {
     private static final String HEX = "0x";
     private static final String JSON = "json";
-    private static final String AMQP = "amqp";
+    private static final String AMQP = "ngrid.amqp";
 
     private Contents() {}
 
@@ -129,7 +129,7 @@ final class Contents {
     static void requireText(String owner, String codec) {
         if (!isText(codec)) {
             throw new ConfigurationException(owner + " has codec " + codec
-                    + "; text can be written with the codecs string, bytes, json and amqp only");
+                    + "; text can be written with the codecs string, bytes, json and ngrid.amqp only");
         }
     }
 }

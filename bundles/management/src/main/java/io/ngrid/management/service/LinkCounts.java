@@ -14,7 +14,8 @@ final class LinkCounts {
     void add(List<ClientLink> links) {
         for (ClientLink link : links) {
             byRole.merge(link.role(), 1, Integer::sum);
-            blockedProducers += link.role() == ClientLink.Role.PRODUCER && !link.blocked().isEmpty() ? 1 : 0;
+            blockedProducers +=
+                    link.role() == ClientLink.Role.PRODUCER && !link.blocked().isEmpty() ? 1 : 0;
             unsettled += link.unsettled();
         }
     }

@@ -40,10 +40,10 @@ class ContentsTest {
 
     @Test
     void writesAndShowsTheTextOfAnAmqpMessage() {
-        byte[] body = Contents.encode("queue q", "amqp", "green tea");
+        byte[] body = Contents.encode("queue q", "ngrid.amqp", "green tea");
         assertThat(AmqpMessage.codec().decode(body).body()).isEqualTo("green tea");
-        assertThat(Contents.text("amqp", body)).isEqualTo("green tea");
-        assertThat(Contents.show("amqp", body, Optional::empty, 5))
+        assertThat(Contents.text("ngrid.amqp", body)).isEqualTo("green tea");
+        assertThat(Contents.show("ngrid.amqp", body, Optional::empty, 5))
                 .isEqualTo(new Content(Content.Format.TEXT, "green", body.length, true, ""));
     }
 
@@ -63,7 +63,7 @@ class ContentsTest {
             })
     void showsEveryKindOfAmqpBody(String hex, Content.Format format, String text, String note) {
         byte[] body = HexFormat.of().parseHex(hex);
-        assertThat(Contents.show("amqp", body, Optional::empty, 100))
+        assertThat(Contents.show("ngrid.amqp", body, Optional::empty, 100))
                 .isEqualTo(new Content(format, text, body.length, false, note));
     }
 

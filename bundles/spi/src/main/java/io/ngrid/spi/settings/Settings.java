@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * level, bit and text of a released setting are part of the stored format, and must not change.
  */
 public final class Settings {
-    private static final List<String> OWN_CODECS = List.of("string", "bytes", "json", "kryo", "amqp");
+    private static final List<String> OWN_CODECS = List.of("string", "bytes", "json", "kryo", "ngrid.amqp");
 
     private static final Value<Duration> DEDUP_WINDOW = Value.duration("1s", "366d");
 
@@ -258,7 +258,7 @@ public final class Settings {
             BiFunction<S, String, S> withCodec,
             Function<S, List<String>> classes,
             BiFunction<S, List<String>, S> withClasses) {
-        Value<String> names = Value.text("string, bytes, kryo, json, amqp, or the name of a codec service")
+        Value<String> names = Value.text("string, bytes, kryo, json, ngrid.amqp, or the name of a codec service")
                 .map(Settings::codecName);
         Value<List<String>> lists = Value.list(
                 "class names separated by commas, such as com.acme.Order, com.acme.Order$Line, com.acme.Line[];"

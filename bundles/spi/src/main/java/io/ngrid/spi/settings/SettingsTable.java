@@ -28,7 +28,7 @@ public final class SettingsTable<S> {
 
         /** Whether the codec can have a class list. */
         public boolean takesClasses(S settings) {
-            return !List.of("string", "bytes", "amqp").contains(codec(settings));
+            return !List.of("string", "bytes", "ngrid.amqp").contains(codec(settings));
         }
     }
 

@@ -109,7 +109,7 @@ class SettingsTest {
                 "capacity | ten | a whole number from 1",
                 "capacity | 0 | a whole number from 1",
                 "capacity | 99999999999999999999 | a whole number from 1",
-                "codec | a/b | string, bytes, kryo, json, amqp, or the name of a codec service",
+                "codec | a/b | string, bytes, kryo, json, ngrid.amqp, or the name of a codec service",
                 "dedup.window | 999ms | a whole number with the unit ms, s, m, h or d, from 1s to 366d",
                 "dedup.window | 367d | a whole number with the unit ms, s, m, h or d, from 1s to 366d",
                 "full.policy | block | reject, drop-oldest",

@@ -93,7 +93,8 @@ class ClientExamplesTest {
     @Test
     void pythonOrdersFromANativeWorker() throws Exception {
         assumeTrue(hasProton(), "python3-qpid-proton is not installed");
-        List<String> command = List.of(PYTHON, Example.script("python", "order.py").toString());
+        List<String> command =
+                List.of(PYTHON, Example.script("python", "order.py").toString());
         Map<Order, Map<String, String>> handled = new ConcurrentHashMap<>();
 
         try (QueueConsumer unused = nativeWorker(handled);
@@ -108,7 +109,8 @@ class ClientExamplesTest {
     @Test
     void nodeJsSharesOrdersWithANativeWorker() throws Exception {
         assumeTrue(Files.isDirectory(Path.of("node_modules/rhea")), "run npm ci in itests/amqp");
-        List<String> command = List.of("node", Example.script("js", "worker.mjs").toString());
+        List<String> command =
+                List.of("node", Example.script("js", "worker.mjs").toString());
         Map<Order, Map<String, String>> handled = new ConcurrentHashMap<>();
         DistributedQueue<Invoice> invoices = invoices();
         DistributedQueue<Order> orders = orders();

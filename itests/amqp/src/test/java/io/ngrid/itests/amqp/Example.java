@@ -41,8 +41,14 @@ final class Example {
         Path source = write(type + ".java", sources);
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
         String[] options = {
-            "-proc:none", "-Xlint:deprecation", "-Werror", "-cp", System.getProperty("java.class.path"),
-            "-d", source.getParent().toString(), source.toString()
+            "-proc:none",
+            "-Xlint:deprecation",
+            "-Werror",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "-d",
+            source.getParent().toString(),
+            source.toString()
         };
         int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, options);
         assertThat(status).as(messages.toString(StandardCharsets.UTF_8)).isZero();
@@ -56,6 +62,7 @@ final class Example {
 
     private static Path write(String file, List<String> sources) throws IOException {
         assertThat(sources).as("the examples for " + file).hasSize(1);
-        return Files.writeString(Files.createTempDirectory(DIRECTORY, "example-").resolve(file), sources.get(0));
+        return Files.writeString(
+                Files.createTempDirectory(DIRECTORY, "example-").resolve(file), sources.get(0));
     }
 }

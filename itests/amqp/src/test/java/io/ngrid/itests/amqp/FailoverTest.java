@@ -53,7 +53,9 @@ class FailoverTest {
         for (int port : amqpPorts) {
             proxies.add(FaultProxy.to(port));
         }
-        List<String> addresses = proxies.stream().map(proxy -> "amqp://127.0.0.1:" + proxy.port()).toList();
+        List<String> addresses = proxies.stream()
+                .map(proxy -> "amqp://127.0.0.1:" + proxy.port())
+                .toList();
 
         try (JmsWorkload load = new JmsWorkload(addresses, AmqpCluster.USER, AmqpCluster.PASSWORD)) {
             load.start();
@@ -69,7 +71,8 @@ class FailoverTest {
                 awaitLeader();
             }
             load.awaitProgress();
-            assertThat(load.failovers()).allSatisfy((client, count) -> assertThat(count).as(client).isPositive());
+            assertThat(load.failovers())
+                    .allSatisfy((client, count) -> assertThat(count).as(client).isPositive());
 
             // These take no extra time, because the leases of the last killed node have yet to expire.
             for (int reset = 0; reset < RESETS; reset++) {

@@ -50,7 +50,8 @@ public final class JoramSuite implements Function<List<String>, Map<String, Futu
                 TestCase testCase = (TestCase) test;
                 // These set the same client IDs.
                 boolean exclusive = test instanceof PubSubTestCase || test instanceof UnifiedTestCase;
-                results.put(name + "." + testCase.getName(), (exclusive ? serial : concurrent).submit(() -> run(testCase)));
+                results.put(
+                        name + "." + testCase.getName(), (exclusive ? serial : concurrent).submit(() -> run(testCase)));
             }
         }
         concurrent.shutdown();

@@ -72,7 +72,9 @@ class MoveBacklogTest {
     }
 
     private static void move(OldBroker broker, String queue) throws Exception {
-        cluster.node().createQueue(QueueSettings.of(queue, "amqp").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofDays(1))));
+        cluster.node()
+                .createQueue(QueueSettings.of(queue, "ngrid.amqp")
+                        .with(DeliverySettings.UNSET.withDedupWindow(Duration.ofDays(1))));
         long[] expirations = fill(broker, queue);
         List<String> command = Example.java(Example.ACTIVEMQ, "MoveBacklog", queue);
         int ngridPort = Integer.parseInt(cluster.addresses().get(0).replaceAll(".*:", ""));
@@ -172,7 +174,8 @@ class MoveBacklogTest {
     private static int moved(String queue) throws JMSException {
         try (Connection connection = connect()) {
             Session session = connection.createSession();
-            Enumeration<?> messages = session.createBrowser(session.createQueue(queue)).getEnumeration();
+            Enumeration<?> messages =
+                    session.createBrowser(session.createQueue(queue)).getEnumeration();
             return Collections.list(messages).size();
         }
     }
@@ -202,7 +205,9 @@ class MoveBacklogTest {
 
     private static Connection connect() throws JMSException {
         Connection connection = new JmsConnectionFactory(
-                        AmqpCluster.USER, AmqpCluster.PASSWORD, cluster.addresses().get(1))
+                        AmqpCluster.USER,
+                        AmqpCluster.PASSWORD,
+                        cluster.addresses().get(1))
                 .createConnection();
         connection.start();
         return connection;

@@ -42,6 +42,9 @@ public final class NodeProcess {
     }
 
     private static String temporaryQueues(NGridNode node) {
-        return ((NodeView) node).status().temporaryQueues().stream().map(each -> each.queue().name()).collect(joining(" "));
+        return ((NodeView) node)
+                .status().temporaryQueues().stream()
+                        .map(each -> each.queue().name())
+                        .collect(joining(" "));
     }
 }

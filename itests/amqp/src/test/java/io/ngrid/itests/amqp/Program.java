@@ -65,7 +65,9 @@ final class Program implements AutoCloseable {
         assertThat(process.waitFor(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS))
                 .as("%s has ended: %s", name, lines())
                 .isTrue();
-        assertThat(process.exitValue()).as("the status of %s: %s", name, lines()).isZero();
+        assertThat(process.exitValue())
+                .as("the status of %s: %s", name, lines())
+                .isZero();
         return lines();
     }
 

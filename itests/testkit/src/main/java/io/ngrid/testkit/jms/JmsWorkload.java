@@ -103,7 +103,8 @@ public final class JmsWorkload implements AutoCloseable {
             Map<String, Integer> waiting = progress();
             waiting.entrySet().removeIf(now -> now.getValue() >= before.getOrDefault(now.getKey(), 0) + STEPS);
             if (!waiting.isEmpty()) {
-                throw new AssertionError("no progress in " + waiting.keySet() + "; " + history + "; errors: " + history.errors());
+                throw new AssertionError(
+                        "no progress in " + waiting.keySet() + "; " + history + "; errors: " + history.errors());
             }
         });
     }
