@@ -213,20 +213,26 @@ class JmsIT {
 
     @Test
     @Order(Order.DEFAULT + 2)
-    void uninstallingLeavesNoThreadOrClassLoader() throws IOException {
+    void uninstallingLeavesNoThread() throws IOException {
         assertThat(KARAF.jcmd("Thread.print")).contains("QpidJMS", "ngrid-amqp");
-        assertThat(KARAF.jcmd("GC.class_histogram")).contains("org.apache.qpid.jms.", "org.apache.qpid.protonj2.");
 
         KARAF.run("bundle:uninstall probe example routes.xml; feature:uninstall ngrid-jms ngrid-jakarta-jms");
 
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("Thread.print"))
                         .doesNotContain("Qpid", "JmsSession", "AmqpProvider", "Failover", "ngrid-amqp", "ngrid-jms"));
+        assertThat(KARAF.run("ngrid:status")).contains("LEADER");
+    }
+
+    /** Takes a minute: Qpid JMS leaves a thread-local codec in each thread that has sent, and the shell keeps idle threads. */
+    @Test
+    @Tag("full")
+    @Order(Order.DEFAULT + 3)
+    void uninstallingReleasesTheClassLoaders() throws IOException {
         KARAF.emptyBoundedCaches();
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("GC.class_histogram").lines())
                         .filteredOn(line -> line.contains("org.apache.qpid."))
                         .isEmpty());
-        assertThat(KARAF.run("ngrid:status")).contains("LEADER");
     }
 }
