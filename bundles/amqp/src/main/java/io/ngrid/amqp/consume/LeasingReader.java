@@ -55,9 +55,10 @@ final class LeasingReader implements Reader {
             if (waits && stop.isDone()) {
                 return CompletableFuture.completedFuture(Batch.AGAIN);
             }
+            int allowed = isStrict(node) ? 1 : count;
             return chooses
-                    ? choose(node, count, waits, stop)
-                    : feed.queue(node).receiveAsync(count, WAIT, lease, stop).thenApply(this::batch);
+                    ? choose(node, allowed, waits, stop)
+                    : feed.queue(node).receiveAsync(allowed, WAIT, lease, stop).thenApply(this::batch);
         });
         return read.thenCompose(batch -> {
             limit = nextLimit(batch, count, limit);
@@ -75,6 +76,13 @@ final class LeasingReader implements Reader {
                     followLimit = batch.exhausted() ? followLimit : nextLimit(batch, count, followLimit);
                     return verified(batch);
                 });
+    }
+
+    /** One receive can lease several elements of a strict queue, and the client would process them even if the first fails. */
+    private boolean isStrict(NGridNode node) {
+        return node.queueSettings(feed.name())
+                .filter(queue -> Boolean.TRUE.equals(queue.deliveries().strict()))
+                .isPresent();
     }
 
     private static int nextLimit(Batch batch, int asked, int limit) {

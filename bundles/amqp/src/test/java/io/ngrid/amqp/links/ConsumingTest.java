@@ -31,6 +31,8 @@ import org.apache.qpid.protonj2.client.Receiver;
 import org.apache.qpid.protonj2.client.ReceiverOptions;
 import org.apache.qpid.protonj2.client.SessionOptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 class ConsumingTest extends LinksFixture {
     @Override
@@ -289,6 +291,23 @@ class ConsumingTest extends LinksFixture {
             texts.add(text((Message) messages.nextElement()));
         }
         return texts;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "JMSPriority = 4"})
+    void aStrictQueueDeliversOneMessageAtATime(String selector) throws Exception {
+        name += selector.length();
+        DistributedQueue<String> queue = queue(settings -> settings.with(settings.deliveries().withStrict(true)));
+        offerToGroup(queue, "group", numbers(0, 4));
+        queue.offerAll(numbers(4, 8));
+        Session session = session(Session.CLIENT_ACKNOWLEDGE);
+        MessageConsumer consumer = session.createConsumer(session.createQueue(name), selector);
+        for (String expected : numbers(0, 8)) {
+            Message message = next(consumer);
+            assertThat(text(message)).isEqualTo(expected);
+            assertThat(elements(queue, ElementState.IN_FLIGHT)).hasSize(1);
+            message.acknowledge();
+        }
     }
 
     @Test
