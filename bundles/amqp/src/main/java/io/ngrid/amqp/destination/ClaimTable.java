@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * A crash, backup or restore therefore leaves nothing that lasts. All methods block, except {@link #exists} and {@link #local}.
  */
 final class ClaimTable {
+    /** Exports and online restores know this name, and leave the map out. */
     static final String NAME = Catalog.INTERNAL + "claims";
 
     /** How long the claims of a dead server last. It is well below the 15 s for which Qpid JMS waits for a connection. */

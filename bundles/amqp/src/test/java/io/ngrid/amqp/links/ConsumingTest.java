@@ -31,8 +31,8 @@ import org.apache.qpid.protonj2.client.Receiver;
 import org.apache.qpid.protonj2.client.ReceiverOptions;
 import org.apache.qpid.protonj2.client.SessionOptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsumingTest extends LinksFixture {
     @Override
@@ -297,7 +297,8 @@ class ConsumingTest extends LinksFixture {
     @ValueSource(strings = {"", "JMSPriority = 4"})
     void aStrictQueueDeliversOneMessageAtATime(String selector) throws Exception {
         name += selector.length();
-        DistributedQueue<String> queue = queue(settings -> settings.with(settings.deliveries().withStrict(true)));
+        DistributedQueue<String> queue =
+                queue(settings -> settings.with(settings.deliveries().withStrict(true)));
         offerToGroup(queue, "group", numbers(0, 4));
         queue.offerAll(numbers(4, 8));
         Session session = session(Session.CLIENT_ACKNOWLEDGE);

@@ -111,6 +111,24 @@ class ExportImportTest {
     }
 
     @Test
+    void theClaimsOfAmqpClientsStayInTheirCluster() {
+        String claims = "ngrid.amqp.claims";
+        Path backup = directory.resolve("backup");
+        try (NGridNode node = NGridNodes.start(config("first"))) {
+            Map<String, String> connected = node.map(claims, Codecs.string(), Codecs.string());
+            connected.put("client", "then");
+            ((NodeView) node).backup(backup, line -> {});
+            connected.put("client", "now");
+
+            ((NodeView) node).restore(backup, Selection.ALL, false, line -> {});
+            assertThat(connected.get("client")).isEqualTo("now");
+        }
+        assertThat(export(backup, Selection.ALL, null, new ArrayList<>())).noneMatch(line -> line.contains(claims));
+        assertThat(export(backup, new Selection(null, claims, null), null, new ArrayList<>()))
+                .anyMatch(line -> line.contains("then"));
+    }
+
+    @Test
     void importAndRestoreReproduceAllData() throws IOException {
         Path backup = directory.resolve("backup");
         Path lines = directory.resolve("lines");

@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * committed.
  */
 public final class SavedGrid implements AutoCloseable {
+    /** Says which AMQP clients are connected, which is of no use to another cluster or at another time. */
+    private static final String AMQP_CLAIMS = "ngrid.amqp.claims";
+
     private final SavedState files;
     private final GridState checkpoint;
     private final SavedBodies bodies;
@@ -276,6 +279,7 @@ public final class SavedGrid implements AutoCloseable {
         List<MapState> maps = state.maps()
                 .values()
                 .filter(map -> selection.hasMap(map.settings().name()))
+                .filter(map -> selection.map() != null || !map.settings().name().equals(AMQP_CLAIMS))
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
         List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();
