@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
-/** The body of a message as the payload of an element, for a codec other than {@code amqp}. */
+/** The body of a message as the payload of an element, for a codec other than {@code ngrid.amqp}. */
 final class Body {
     private static final String JAVA_OBJECT = "application/x-java-serialized-object";
     private static final Pattern CHARSET = Pattern.compile("(?i);\\s*+charset=\"?([\\w.:+-]++)");
