@@ -1,6 +1,7 @@
 package io.ngrid.jms;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.NGridException;
 import io.ngrid.api.Printable;
 import java.net.URI;
 import java.util.Dictionary;
@@ -58,14 +59,18 @@ public final class JmsComponent implements ManagedService {
     private @Nullable Function<Set<String>, URI> logins;
     private @Nullable JmsSettings settings;
     private LocalServer server = new LocalServer();
+    private @Nullable String invalidFile;
+    private @Nullable String refusedLogin;
 
     // Confined to the executor.
+    private final Problem problem;
     private @Nullable LocalServer registered;
     private Runnable withdraw = () -> {};
 
     @Activate
     public JmsComponent(BundleContext context) {
         this.context = context;
+        problem = new Problem(context);
         executor.allowCoreThreadTimeOut(true);
         executor.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after deactivation
     }
@@ -79,6 +84,7 @@ public final class JmsComponent implements ManagedService {
     synchronized void bindLogins(Function<Set<String>, URI> service) {
         logins = service;
         logIn();
+        report();
     }
 
     synchronized void unbindLogins(Function<Set<String>, URI> service) {
@@ -93,12 +99,20 @@ public final class JmsComponent implements ManagedService {
     }
 
     @Override
-    public void updated(@Nullable Dictionary<String, ?> file) {
+    public synchronized void updated(@Nullable Dictionary<String, ?> file) {
         try {
-            configure(file == null ? null : JmsSettings.parse(file));
+            JmsSettings next = file == null ? null : JmsSettings.parse(file);
+            invalidFile = null;
+            configure(next);
         } catch (ConfigurationException e) {
-            LOG.error("etc/io.ngrid.jms.cfg is not applied: {}", Printable.message(e.getMessage()));
+            invalidFile = Printable.message(e.getMessage());
         }
+        report();
+    }
+
+    private void report() {
+        String reason = invalidFile != null ? invalidFile : refusedLogin;
+        executor.execute(() -> problem.show(reason == null ? null : "etc/io.ngrid.jms.cfg is not applied: " + reason));
     }
 
     private synchronized void configure(@Nullable JmsSettings next) {
@@ -114,9 +128,14 @@ public final class JmsComponent implements ManagedService {
     private void logIn() {
         JmsSettings current = settings;
         LocalServer target = server;
+        refusedLogin = null;
         if (current != null && logins != null) {
-            target.started(logins.apply(current.roles()));
-            executor.execute(() -> offer(target, current));
+            try {
+                target.started(logins.apply(current.roles()));
+                executor.execute(() -> offer(target, current));
+            } catch (NGridException e) {
+                refusedLogin = Printable.message(e.getMessage());
+            }
         }
     }
 
@@ -138,6 +157,7 @@ public final class JmsComponent implements ManagedService {
     @Deactivate
     void deactivate() throws InterruptedException {
         configure(null);
+        executor.execute(() -> problem.show(null));
         executor.shutdown();
         if (!executor.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
             LOG.warn(

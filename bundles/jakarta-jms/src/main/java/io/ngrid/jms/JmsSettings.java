@@ -22,7 +22,7 @@ import org.apache.qpid.jms.util.PropertyUtil;
  * @param options the options of Qpid JMS, without their prefix
  */
 record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, String> options) {
-    private static final boolean JAKARTA = ConnectionFactory.class.getName().startsWith("jakarta");
+    static final boolean JAKARTA = ConnectionFactory.class.getName().startsWith("jakarta");
     private static final String OPTION = "jms.";
     private static final String ALLOW_LIST = "deserializationPolicy.allowList";
 

@@ -4,12 +4,16 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.ClientGateway;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
+import java.nio.file.Files;
 import java.util.Dictionary;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
@@ -47,7 +51,7 @@ public final class AmqpComponent implements ManagedService {
     private @Nullable Running running;
     private boolean deactivated;
 
-    private record Running(AmqpFile file, AmqpServer server, ServiceRegistration<?> logins) {}
+    private record Running(AmqpFile file, AmqpConfig config, AmqpServer server, ServiceRegistration<?> logins) {}
 
     @Activate
     public AmqpComponent(BundleContext context) {
@@ -81,6 +85,7 @@ public final class AmqpComponent implements ManagedService {
             stop();
             gateway.show(
                     null,
+                    null,
                     "The AMQP server has no configuration. Restore etc/" + AmqpFile.NAME
                             + ", or uninstall the feature ngrid-amqp.");
             return;
@@ -95,7 +100,7 @@ public final class AmqpComponent implements ManagedService {
                             : ". The AMQP server keeps its previous configuration until the file is corrected.");
             LOG.error("{}", problem);
         }
-        gateway.show(running == null ? null : running.server(), problem);
+        gateway.show(running == null ? null : running.server(), running == null ? null : running.config(), problem);
     }
 
     private void apply(AmqpFile file) {
@@ -104,6 +109,7 @@ public final class AmqpComponent implements ManagedService {
         }
         AmqpConfig config = file.parse();
         if (running != null) {
+            requireTlsFiles(config);
             LOG.warn("The AMQP server restarts, and its clients must reconnect, because {} has changed", AmqpFile.NAME);
             stop();
         }
@@ -114,11 +120,24 @@ public final class AmqpComponent implements ManagedService {
         }
         running = new Running(
                 file,
+                config,
                 server,
                 context.registerService(
                         Function.class.getName(),
-                        new LocalLogins(server),
+                        new LocalLogins(server, config),
                         FrameworkUtil.asDictionary(LocalLogins.PROPERTIES)));
+    }
+
+    /** A first server waits for its files, but a working one is not replaced by one that must wait. */
+    private static void requireTlsFiles(AmqpConfig config) {
+        Stream.of(config.tlsCertificate(), config.tlsKey(), config.tlsTrusted(), config.tlsPasswordFile())
+                .flatMap(Optional::stream)
+                .filter(file -> !Files.isReadable(file))
+                .findFirst()
+                .ifPresent(file -> {
+                    throw new ConfigurationException("the TLS file " + Printable.value(file)
+                            + " cannot be read; correct its path, or provide it and restart the bundle io.ngrid.amqp");
+                });
     }
 
     private void stop() {

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.osgi;
 
+import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
@@ -10,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** What operators see: the running server, if there is one, and why the configuration file is not in effect. */
 final class ConfiguredGateway implements ClientGateway {
     private volatile Optional<AmqpServer> server = Optional.empty();
+    private volatile Optional<AmqpConfig> config = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
 
-    void show(@Nullable AmqpServer running, @Nullable String problem) {
+    void show(@Nullable AmqpServer running, @Nullable AmqpConfig applied, @Nullable String problem) {
+        config = Optional.ofNullable(applied);
         server = Optional.ofNullable(running);
         refusal = Optional.ofNullable(problem);
     }
@@ -24,7 +27,8 @@ final class ConfiguredGateway implements ClientGateway {
 
     @Override
     public String endpoint() {
-        return server.map(AmqpServer::endpoint).orElse("");
+        boolean off = config.filter(applied -> applied.port() == AmqpConfig.OFF).isPresent();
+        return off ? "" : server.map(AmqpServer::endpoint).orElse("");
     }
 
     @Override
@@ -34,7 +38,13 @@ final class ConfiguredGateway implements ClientGateway {
 
     @Override
     public Optional<String> problem() {
-        return refusal.or(() -> server.flatMap(AmqpServer::problem));
+        return refusal.or(() -> server.flatMap(AmqpServer::problem)).or(this::realmProblem);
+    }
+
+    private Optional<String> realmProblem() {
+        return config.map(AmqpConfig::authenticator).orElse(null) instanceof JaasAuthenticator jaas
+                ? jaas.problem()
+                : Optional.empty();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ngrid.amqp.osgi;
 
 import io.ngrid.amqp.Authenticator;
 import io.ngrid.api.Printable;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.Subject;
@@ -9,6 +10,7 @@ import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.callback.UnsupportedCallbackException;
+import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
@@ -31,6 +33,19 @@ record JaasAuthenticator(String realm) implements Authenticator {
         } finally {
             thread.setContextClassLoader(original);
         }
+    }
+
+    /** A realm may be registered later, so its absence is no error of the configuration. */
+    Optional<String> problem() {
+        try {
+            if (Configuration.getConfiguration().getAppConfigurationEntry(realm) != null) {
+                return Optional.empty();
+            }
+        } catch (SecurityException e) {
+            LOG.debug("JAAS has no configuration", e);
+        }
+        return Optional.of("No user can log in, because the JAAS realm " + Printable.value(realm)
+                + " does not exist. Set realm in etc/" + AmqpFile.NAME + " to one that jaas:realm-list shows.");
     }
 
     private static Set<String> roles(LoginContext context, String user) {

@@ -1,13 +1,18 @@
 package io.ngrid.amqp.osgi;
 
+import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.LocalLogin;
+import io.ngrid.amqp.Permission;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The service that gives the JMS bundles a login for a set of roles, as {@code amqp://USER:PASSWORD@HOST:PORT}. It is valid
@@ -18,13 +23,24 @@ final class LocalLogins implements Function<Set<String>, URI> {
 
     private final Map<Set<String>, LocalLogin> issued = new ConcurrentHashMap<>();
     private final AmqpServer server;
+    private final AmqpConfig config;
 
-    LocalLogins(AmqpServer server) {
+    LocalLogins(AmqpServer server, AmqpConfig config) {
         this.server = server;
+        this.config = config;
+    }
+
+    private boolean hasPermission(String role) {
+        return Stream.of(Permission.values())
+                .anyMatch(permission -> !config.patterns(role, permission).isEmpty());
     }
 
     @Override
     public URI apply(Set<String> roles) {
+        if (roles.stream().noneMatch(this::hasPermission)) {
+            throw new ConfigurationException("none of the roles " + Printable.value(roles) + " has a permission in "
+                    + AmqpFile.NAME + "; correct the key roles, or set role.ROLE.send or role.ROLE.consume");
+        }
         LocalLogin login = issued.computeIfAbsent(Set.copyOf(roles), key -> server.issueLogin("ngrid-jms", key));
         ContainerThreads.clean();
         URI address = URI.create(login.uri());

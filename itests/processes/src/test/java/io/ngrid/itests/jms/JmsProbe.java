@@ -2,6 +2,7 @@ package io.ngrid.itests.jms;
 
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
@@ -33,6 +34,7 @@ import org.osgi.service.component.annotations.Reference;
             "osgi.command.function=identify",
             "osgi.command.function=abandon",
             "osgi.command.function=contexts",
+            "osgi.command.function=poison",
             "osgi.command.function=objects",
             "osgi.command.function=listen",
             "osgi.command.function=heard"
@@ -54,9 +56,10 @@ public final class JmsProbe {
         return send(queue, text, null, null);
     }
 
+    /** Not persistent, so a refusal shows that the send has waited for its answer. */
     public String send(String queue, String text, String user, String password) {
         try (JMSContext jms = factory.createContext(user, password)) {
-            jms.createProducer().send(jms.createQueue(queue), text);
+            jms.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT).send(jms.createQueue(queue), text);
             return "sent";
         } catch (JMSRuntimeException e) {
             return e.toString();
@@ -140,6 +143,23 @@ public final class JmsProbe {
             first.close();
             return "id=" + second.getClientID() + " received=" + received + " next="
                     + second.createConsumer(queue).receiveBody(String.class, WAIT_MILLIS);
+        }
+    }
+
+    /** Recovers a message until it is a dead letter, and returns the number of its deliveries. */
+    public int poison() {
+        send("poison", "bad");
+        send("poison", "good");
+        try (JMSContext jms = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+            var consumer = jms.createConsumer(jms.createQueue("poison"));
+            int deliveries = 0;
+            while (deliveries < 100
+                    && consumer.receiveBody(String.class, WAIT_MILLIS).equals("bad")) {
+                deliveries++;
+                jms.recover();
+            }
+            jms.acknowledge();
+            return deliveries;
         }
     }
 

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -20,31 +19,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One stock Karaf for a test class, with Karaf's feature jms, Camel and the feature ngrid, but none of NGrid's JMS features. */
 final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
-    /**
-     * Camel 2 needs Spring 5, whose features would bring a second Karaf. The commands are those of the previous patch release,
-     * which more Maven mirrors have.
-     */
-    private static final String FEATURE_PROCESSING = """
-            <featuresProcessing xmlns="http://karaf.apache.org/xmlns/features-processing/v1.0.0">
-              <blacklistedRepositories>
-                <repository>mvn:org.apache.karaf.features/standard/4.4.7/xml/features</repository>
-                <repository>mvn:org.ops4j.pax.web/pax-web-features/8.0.30/xml/features</repository>
-                <repository>mvn:org.apache.cxf.karaf/apache-cxf/3.3.10/xml/features</repository>
-                <repository>mvn:org.apache.jclouds.karaf/jclouds-karaf/2.1.1/xml/features</repository>
-                <repository>mvn:ca.uhn.hapi.fhir.karaf/hapi-fhir/3.5.0/xml/features</repository>
-              </blacklistedRepositories>
-              <bundleReplacements>
-                <bundle originalUri="mvn:org.apache.karaf.jms/org.apache.karaf.jms.core/4.4.10"
-                        replacement="mvn:org.apache.karaf.jms/org.apache.karaf.jms.core/4.4.9" mode="maven"/>
-              </bundleReplacements>
-            </featuresProcessing>
-            """;
-
-    private static final List<String> REPOSITORIES = List.of(
-            "mvn:org.apache.karaf.features/enterprise/4.4.10/xml/features",
-            "mvn:org.apache.karaf.features/spring-legacy/4.4.7/xml/features",
-            "mvn:org.apache.camel.karaf/apache-camel/2.25.4/xml/features");
-
     final int amqpPort = Ports.free(1)[0];
     private final KarafNodes karafs = new KarafNodes();
     private ShopContainer karaf;
@@ -63,7 +37,8 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
                         System.getProperty("org.ops4j.pax.url.mvn.localRepository"),
                         "org.ops4j.pax.url.mvn.repositories",
                         "https://repo.maven.apache.org/maven2@id=central"));
-        Files.writeString(file("etc/org.apache.karaf.features.xml"), FEATURE_PROCESSING);
+        Files.writeString(
+                file("etc/org.apache.karaf.features.xml"), JmsPage.blocks("xml").get(0));
         Files.writeString(
                 file("etc/users.properties"),
                 "shop = secret,shop\nreader = secret,viewer\n",
@@ -82,9 +57,9 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
                 .header("Bundle-Activator", Watcher.class.getName())
                 .writeTo(karafs.directory());
         KarafNodes.awaitBoot(karaf.karaf());
-        REPOSITORIES.forEach(repository -> run("feature:repo-add " + repository));
+        JmsPage.commands("feature:repo-add").forEach(this::run);
         run("kar:install file:" + System.getProperty("ngrid.kar"));
-        karaf.shell("feature:install jms camel-blueprint camel-jms ngrid");
+        karaf.shell(JmsPage.command("feature:install jms") + " ngrid");
         // Those features refresh the shell, which ends the command before it can report.
         awaitOutput("ngrid:status; camel:context-list; jms:connectionfactories", "LEADER");
         run("bundle:install -s " + watcher.toUri());
@@ -103,7 +78,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
     /** Starts the bundles {@code probe} and {@code example}, and the Camel routes. */
     void deployApplications() throws IOException {
         run("bundle:install -s " + probe.toUri() + " " + example.toUri());
-        Files.move(Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(0)), file("deploy/routes.xml"));
+        Files.move(Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(1)), file("deploy/routes.xml"));
         awaitProbe();
     }
 

@@ -35,7 +35,7 @@ class JmsIT {
     static void installWhileThePortIsBusy() throws IOException {
         assertThat(KARAF.run("bundle:list -s")).contains("io.ngrid.node").doesNotContain("io.ngrid.amqp");
         try (ServerSocket busy = new ServerSocket(KARAF.amqpPort, 1, InetAddress.getLoopbackAddress())) {
-            KARAF.run(JmsPage.command("feature:install"));
+            KARAF.run(JmsPage.command("feature:install ngrid"));
             assertThat(KARAF.file(Watcher.FILE))
                     .as("stopped or refreshed bundles")
                     .isEmptyFile();
@@ -139,6 +139,12 @@ class JmsIT {
     }
 
     @Test
+    void aMessageThatIsAlwaysRecoveredBecomesADeadLetter() {
+        assertThat(KARAF.probe("poison")).isEqualTo("20");
+        KARAF.awaitOutput("ngrid:queue-browse poison.dlq", "bad");
+    }
+
+    @Test
     void anObjectMessageHasTheAllowedClassesOfTheReceivingBundle() {
         assertThat(KARAF.probe("objects"))
                 .startsWith("[Parcel[content=book], ")
@@ -176,8 +182,10 @@ class JmsIT {
             jms.start();
             KARAF.edit("io.ngrid.amqp.cfg", Map.of("lease", "soon"));
             KARAF.awaitOutput("ngrid:status", "lease = soon is not allowed");
-            KARAF.edit("io.ngrid.amqp.cfg", Map.of("lease", ""));
-            eventually().until(() -> !KARAF.run("ngrid:status").contains("soon"));
+            KARAF.edit("io.ngrid.amqp.cfg", Map.of("lease", "", "tls.certificate", "absent.pem"));
+            KARAF.awaitOutput("ngrid:status", "absent.pem cannot be read");
+            KARAF.edit("io.ngrid.amqp.cfg", Map.of("tls.certificate", ""));
+            eventually().until(() -> !KARAF.run("ngrid:status").contains("not applied"));
 
             jms.createProducer().send(jms.createQueue("letters"), "on the same connection");
         }
@@ -202,13 +210,21 @@ class JmsIT {
         eventually().until(() -> KARAF.probe("heard"), "reconfigured"::equals);
 
         KARAF.edit("io.ngrid.jms.cfg", Map.of("jms.prefetchPolicy.al", "1"));
-        KARAF.awaitText("data/log/karaf.log", "io.ngrid.jms.cfg is not applied: jms.prefetchPolicy.al is not a known");
+        KARAF.awaitOutput("ngrid:status", "io.ngrid.jms.cfg is not applied: jms.prefetchPolicy.al is not a known");
         KARAF.run("config:edit io.ngrid.jms; config:property-delete jms.prefetchPolicy.al;"
                 + " config:property-set roles manager; config:update");
         KARAF.awaitOutput("echo (probe:heard)", "io.ngrid.jms.cfg has changed");
         KARAF.awaitOutput("echo (probe:send unknown x)", "JMSSecurityRuntimeException");
         assertThat(KARAF.probe("send orders pen")).isEqualTo("sent");
         KARAF.awaitText("console.log", "posted: letter with invoice for pen");
+        assertThat(KARAF.run("ngrid:status")).doesNotContain("not applied");
+
+        KARAF.edit("io.ngrid.amqp.cfg", Map.of("realm", "karaff"));
+        KARAF.awaitOutput("ngrid:status", "the JAAS realm karaff does not exist");
+        KARAF.run("config:property-set -p io.ngrid.jms roles admn");
+        KARAF.awaitOutput("ngrid:status", "none of the roles [admn] has a permission");
+        KARAF.run("config:property-set -p io.ngrid.jms roles admin");
+        KARAF.awaitOutput("echo (probe:send letters again)", "sent");
     }
 
     @Test

@@ -25,11 +25,14 @@ final class JmsPage {
 
     /** The shell command that starts with a text. */
     static String command(String start) throws IOException {
+        return commands(start).get(0);
+    }
+
+    static List<String> commands(String start) throws IOException {
         return Files.readAllLines(Path.of("../../docs/jms.md")).stream()
                 .filter(line -> line.startsWith("karaf@root()> " + start))
                 .map(line -> line.split("> ", 2)[1])
-                .findFirst()
-                .orElseThrow();
+                .toList();
     }
 
     /** Builds the bundle {@code example} from all Java blocks. */
