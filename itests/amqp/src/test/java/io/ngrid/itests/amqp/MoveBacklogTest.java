@@ -194,6 +194,7 @@ class MoveBacklogTest {
                         .as("the predecessor of %d in its group", number)
                         .isEqualTo(number < 3 ? null : Integer.valueOf(number - 3));
                 assertThat(message.getJMSCorrelationID()).isEqualTo("correlation-" + number);
+                assertThat(((Queue) message.getJMSDestination()).getQueueName()).isEqualTo(queue);
                 assertThat(message.getJMSType()).isEqualTo("order");
                 assertThat(((Queue) message.getJMSReplyTo()).getQueueName()).isEqualTo("replies");
                 assertThat(message.getJMSPriority()).isEqualTo(PRIORITY);
