@@ -10,9 +10,11 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,8 +29,15 @@ final class AmqpCluster implements AutoCloseable {
     private final List<NGridNode> nodes = new ArrayList<>();
     private final List<AmqpServer> servers = new ArrayList<>();
     private final List<AtomicInteger> logins = new ArrayList<>();
+    private final ServerCertificate certificate;
 
     AmqpCluster(Path directory) {
+        this(directory, null);
+    }
+
+    /** Uses TLS, unless the certificate is null. */
+    AmqpCluster(Path directory, ServerCertificate certificate) {
+        this.certificate = certificate;
         int[] ports = Ports.free(NODES);
         String[] peers =
                 Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new);
@@ -47,8 +56,11 @@ final class AmqpCluster implements AutoCloseable {
                 count.incrementAndGet();
                 return LOGIN.authenticate(user, password);
             };
-            servers.add(AmqpServers.start(
-                    node, AmqpConfig.builder().port(0).authenticator(counting).build()));
+            AmqpConfig.Builder config = AmqpConfig.builder().port(0).authenticator(counting);
+            if (certificate != null) {
+                config.tlsCertificate(certificate.keyStore()).tlsPasswordFile(certificate.passwordFile());
+            }
+            servers.add(AmqpServers.start(node, config.build()));
         }
         await().until(() -> nodes.stream().allMatch(NGridNode::canServe));
     }
@@ -59,9 +71,11 @@ final class AmqpCluster implements AutoCloseable {
     }
 
     List<String> addresses() {
-        return servers.stream()
-                .map(server -> "amqp://127.0.0.1:" + server.port())
-                .toList();
+        return servers.stream().map(server -> address(server.port())).toList();
+    }
+
+    private String address(int port) {
+        return (certificate == null ? "amqp://127.0.0.1:" : "amqps://localhost:") + port;
     }
 
     /** The number of logins on each node. */
@@ -70,12 +84,15 @@ final class AmqpCluster implements AutoCloseable {
     }
 
     /** The variables that the manual's examples read. The first address refuses connections, like a node that is down. */
-    Map<String, String> environment() {
-        String down = "amqp://127.0.0.1:" + Ports.free(1)[0];
-        return Map.of(
-                "NGRID_NODES", down + "," + String.join(",", addresses()),
-                "NGRID_USER", USER,
-                "NGRID_PASSWORD", PASSWORD);
+    Map<String, String> environment() throws IOException {
+        String all = address(Ports.free(1)[0]) + "," + String.join(",", addresses());
+        String jms = Example.page(Example.CLIENTS).replaceAll("(?s).*export NGRID_JMS=\"([^\"]+)\".*", "$1");
+        Map<String, String> environment = new HashMap<>(certificate == null ? Map.of() : certificate.trust());
+        environment.put("NGRID_NODES", all);
+        environment.put("NGRID_JMS", jms.replace("$NGRID_NODES", all));
+        environment.put("NGRID_USER", USER);
+        environment.put("NGRID_PASSWORD", PASSWORD);
+        return environment;
     }
 
     @Override

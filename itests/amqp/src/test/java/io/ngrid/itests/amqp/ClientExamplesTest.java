@@ -1,6 +1,7 @@
 package io.ngrid.itests.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ngrid.api.AmqpMessage;
@@ -12,6 +13,9 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.json.JsonCodecs;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSContext;
+import jakarta.jms.Queue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +23,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each program of docs/amqp-clients.md in its own process, against three nodes. */
 @Tag("slow")
@@ -38,24 +46,54 @@ class ClientExamplesTest {
     @TempDir
     static Path directory;
 
-    private static AmqpCluster cluster;
+    private static AmqpCluster plain;
+    private static AmqpCluster secured;
+
+    private AmqpCluster cluster = plain;
 
     @BeforeAll
-    static void start() {
-        cluster = new AmqpCluster(directory);
+    static void start() throws Exception {
+        plain = new AmqpCluster(directory.resolve("plain"));
+        secured = new AmqpCluster(directory.resolve("secured"), ServerCertificate.create(directory.resolve("tls")));
     }
 
     @AfterAll
     static void stop() {
-        cluster.close();
+        plain.close();
+        secured.close();
     }
 
-    @Test
-    void jmsSendsTwiceAndReceivesOnce() throws Exception {
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void jmsSendsTwiceAndReceivesOnce(boolean tls) throws Exception {
+        cluster = tls ? secured : plain;
         try (Program program = java("Hello")) {
             assertThat(program.awaitSuccess()).containsOnlyOnce("received Hello from JMS");
         }
         assertThat(cluster.node().queue("hello", AmqpMessage.codec())).isEmpty();
+    }
+
+    @Test
+    void recommendedAddressConfirmsSendsAndLimitsLocalRedeliveries() throws Exception {
+        DistributedQueue<String> poison = strings("poison");
+        AtomicInteger deliveries = new AtomicInteger();
+        JmsConnectionFactory factory = new JmsConnectionFactory(
+                AmqpCluster.USER, AmqpCluster.PASSWORD, cluster.environment().get("NGRID_JMS"));
+
+        try (JMSContext context = factory.createContext()) {
+            Queue queue = context.createQueue("poison");
+            context.createProducer()
+                    .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                    .send(queue, "fails");
+            assertThat(poison).containsExactly("fails");
+
+            context.createConsumer(queue).setMessageListener(message -> {
+                deliveries.incrementAndGet();
+                throw new IllegalStateException("the listener fails");
+            });
+            await().untilAsserted(() -> assertThat(poison.deadLetters(0, 10)).hasSize(1));
+        }
+        assertThat(deliveries).hasValue(20);
     }
 
     @Test
@@ -90,8 +128,10 @@ class ClientExamplesTest {
         }
     }
 
-    @Test
-    void pythonOrdersFromANativeWorker() throws Exception {
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void pythonOrdersFromANativeWorker(boolean tls) throws Exception {
+        cluster = tls ? secured : plain;
         assumeTrue(hasProton(), "python3-qpid-proton is not installed");
         List<String> command =
                 List.of(PYTHON, Example.script("python", "order.py").toString());
@@ -106,8 +146,10 @@ class ClientExamplesTest {
         assertThat(invoices()).isEmpty();
     }
 
-    @Test
-    void nodeJsSharesOrdersWithANativeWorker() throws Exception {
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void nodeJsSharesOrdersWithANativeWorker(boolean tls) throws Exception {
+        cluster = tls ? secured : plain;
         assumeTrue(Files.isDirectory(Path.of("node_modules/rhea")), "run npm ci in itests/amqp");
         List<String> command =
                 List.of("node", Example.script("js", "worker.mjs").toString());
@@ -146,7 +188,7 @@ class ClientExamplesTest {
     }
 
     /** Records each order with its headers. */
-    private static QueueConsumer nativeWorker(Map<Order, Map<String, String>> handled) {
+    private QueueConsumer nativeWorker(Map<Order, Map<String, String>> handled) {
         DistributedQueue<Invoice> invoices = invoices();
         return orders().consume(ConsumerSettings.DEFAULT, order -> {
             Delivery<?> delivery = Delivery.current().orElseThrow();
@@ -159,15 +201,15 @@ class ClientExamplesTest {
         return new Invoice(order.id(), order.quantity() * 1200);
     }
 
-    private static DistributedQueue<Order> orders() {
+    private DistributedQueue<Order> orders() {
         return created(cluster.node().queue("orders", JsonCodecs.of(Order.class)));
     }
 
-    private static DistributedQueue<Invoice> invoices() {
+    private DistributedQueue<Invoice> invoices() {
         return created(cluster.node().queue("invoices", JsonCodecs.of(Invoice.class)));
     }
 
-    private static DistributedQueue<String> strings(String name) {
+    private DistributedQueue<String> strings(String name) {
         return created(cluster.node().queue(name, Codecs.string()));
     }
 
@@ -177,7 +219,7 @@ class ClientExamplesTest {
         return queue;
     }
 
-    private static Program java(String type) throws IOException {
+    private Program java(String type) throws IOException {
         return new Program(type, Example.java(Example.CLIENTS, type), cluster.environment());
     }
 

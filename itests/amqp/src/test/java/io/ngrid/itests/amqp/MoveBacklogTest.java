@@ -19,6 +19,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -105,8 +106,8 @@ class MoveBacklogTest {
         }
     }
 
-    private static Map<String, String> environment(int brokerPort, int ngridPort) {
-        Map<String, String> environment = new HashMap<>(cluster.environment());
+    private static Map<String, String> environment(int brokerPort, int ngridPort) throws IOException {
+        Map<String, String> environment = cluster.environment();
         environment.put("NGRID_NODES", "amqp://127.0.0.1:" + ngridPort);
         environment.put("BROKER_URL", "amqp://127.0.0.1:" + brokerPort);
         environment.put("BROKER_USER", "old");
