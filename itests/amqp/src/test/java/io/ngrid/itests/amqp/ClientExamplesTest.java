@@ -89,7 +89,7 @@ class ClientExamplesTest {
 
             context.createConsumer(queue).setMessageListener(message -> {
                 deliveries.incrementAndGet();
-                throw new IllegalStateException("the listener fails");
+                context.recover();
             });
             await().untilAsserted(() -> assertThat(poison.deadLetters(0, 10)).hasSize(1));
         }
@@ -178,6 +178,20 @@ class ClientExamplesTest {
         } finally {
             orders.clear();
             invoices.clear();
+        }
+    }
+
+    @Test
+    void pythonReportsAWrongPassword() throws Exception {
+        assumeTrue(hasProton(), "python3-qpid-proton is not installed");
+        List<String> command =
+                List.of(PYTHON, Example.script("python", "order.py").toString());
+        Map<String, String> environment = cluster.environment();
+        environment.put("NGRID_PASSWORD", "wrong");
+
+        try (Program program = new Program("python", command, environment)) {
+            assertThat(program.awaitStatus()).isOne();
+            assertThat(program.lines()).anyMatch(line -> line.startsWith("the login failed"));
         }
     }
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveBacklogTest {
     private static final int MESSAGES = 450;
     private static final int BATCH = 100;
+    private static final byte[] BYTES = {1, 2, 3};
     private static final int PRIORITY = 7;
     private static final Duration TIME_TO_LIVE = Duration.ofDays(1);
 
@@ -149,6 +150,7 @@ class MoveBacklogTest {
             case 2 -> {
                 MapMessage map = session.createMapMessage();
                 map.setInt("number", number);
+                map.setBytes("bytes", BYTES);
                 return map;
             }
             case 3 -> {
@@ -190,6 +192,9 @@ class MoveBacklogTest {
                 Message message = consumer.receive(Timeouts.HANG.toMillis());
                 int number = (Integer) message.getObjectProperty("number");
                 assertThat(body(message, number)).isEqualTo(number);
+                if (message instanceof MapMessage map) {
+                    assertThat(map.getBytes("bytes")).isEqualTo(BYTES);
+                }
                 assertThat(message.getStringProperty("JMSXGroupID")).isEqualTo("group-" + number % 3);
                 assertThat(last.put("group-" + number % 3, number))
                         .as("the predecessor of %d in its group", number)

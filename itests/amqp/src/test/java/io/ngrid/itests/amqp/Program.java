@@ -60,14 +60,16 @@ final class Program implements AutoCloseable {
         return await().failFast(name + " has ended; see " + output, () -> !process.isAlive());
     }
 
-    /** Waits for a successful end, and returns the output. */
-    List<String> awaitSuccess() throws InterruptedException {
+    int awaitStatus() throws InterruptedException {
         assertThat(process.waitFor(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS))
                 .as("%s has ended: %s", name, lines())
                 .isTrue();
-        assertThat(process.exitValue())
-                .as("the status of %s: %s", name, lines())
-                .isZero();
+        return process.exitValue();
+    }
+
+    /** Waits for a successful end, and returns the output. */
+    List<String> awaitSuccess() throws InterruptedException {
+        assertThat(awaitStatus()).as("the status of %s: %s", name, lines()).isZero();
         return lines();
     }
 
