@@ -182,7 +182,7 @@ public final class OfferOptions {
      *
      * @param attachment the bytes, which are copied; may be empty
      * @param described headers that describe the attachment. Consumers and filters see them like other headers; {@link #withHeader} takes
-     *     precedence for the same name
+     *     precedence for the same name. An offer fails if a name or value exceeds 64 KiB in UTF-8
      * @return the changed options
      * @throws IllegalArgumentException if a name is empty, or a name or value contains an unpaired surrogate
      * @since 1.5

@@ -1,5 +1,6 @@
 package io.ngrid.node.command;
 
+import java.util.Set;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
@@ -120,13 +121,14 @@ public final class Samples {
     }
 
     private Action offerWith() {
+        List<UUID> unmatched = list(this::uuid);
         return new QueueAction.OfferWith(
                 text(),
                 Slice.of(bytes()),
                 random.nextBoolean() ? uuid() : null,
                 number(),
                 random.nextBoolean(),
-                new LinkedHashSet<>(list(this::uuid)));
+                unmatched.isEmpty() ? Set.of() : new LinkedHashSet<>(unmatched));
     }
 
     private Action putWithExpiry() {
