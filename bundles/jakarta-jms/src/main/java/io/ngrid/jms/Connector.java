@@ -51,7 +51,7 @@ final class Connector {
         // Otherwise a non-persistent send returns before NGrid has accepted the message.
         factory.setForceSyncSend(true);
         ((JmsDefaultPrefetchPolicy) factory.getPrefetchPolicy()).setAll(PREFETCH);
-        // After recover() or a listener's exception, Qpid JMS redelivers by itself, and the server counts no attempt.
+        // After recover(), Qpid JMS redelivers by itself, and the server counts no attempt.
         JmsDefaultRedeliveryPolicy redelivery = (JmsDefaultRedeliveryPolicy) factory.getRedeliveryPolicy();
         redelivery.setMaxRedeliveries(DELIVERIES - 1);
         redelivery.setOutcome(JmsMessageSupport.REJECTED);

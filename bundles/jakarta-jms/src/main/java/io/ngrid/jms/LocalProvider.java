@@ -7,6 +7,8 @@ import java.util.Map;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.message.facade.JmsObjectMessageFacade;
+import org.apache.qpid.jms.provider.AsyncResult;
+import org.apache.qpid.jms.provider.ProviderConstants.ACK_TYPE;
 import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.ProviderFutureFactory;
 import org.apache.qpid.jms.provider.failover.FailoverProvider;
@@ -54,6 +56,14 @@ final class LocalProvider extends FailoverProvider {
             envelope.setMessage(new BundleObjectMessage(body, application));
         }
         super.onInboundMessage(envelope);
+    }
+
+    /** Qpid JMS releases a message whose listener has thrown. That counts no attempt, and would repeat it without a delay or an end. */
+    @Override
+    public void acknowledge(JmsInboundMessageDispatch envelope, ACK_TYPE type, AsyncResult request)
+            throws ProviderException {
+        boolean failed = type == ACK_TYPE.RELEASED && envelope.isDelivered();
+        super.acknowledge(envelope, failed ? ACK_TYPE.MODIFIED_FAILED : type, request);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.io.File;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,7 @@ import org.osgi.service.component.annotations.Reference;
             "osgi.command.function=abandon",
             "osgi.command.function=contexts",
             "osgi.command.function=poison",
+            "osgi.command.function=fail",
             "osgi.command.function=objects",
             "osgi.command.function=listen",
             "osgi.command.function=heard"
@@ -160,6 +162,27 @@ public final class JmsProbe {
             }
             jms.acknowledge();
             return deliveries;
+        }
+    }
+
+    /** Returns the first delivery counts that a listener sees which always throws. */
+    public String fail() throws InterruptedException {
+        send("failing", "bad");
+        BlockingQueue<Integer> counts = new ArrayBlockingQueue<>(3);
+        try (JMSContext jms = factory.createContext()) {
+            jms.createConsumer(jms.createQueue("failing")).setMessageListener(message -> {
+                try {
+                    var unused = counts.offer(message.getIntProperty("JMSXDeliveryCount"));
+                } catch (JMSException e) {
+                    throw new IllegalStateException(e);
+                }
+                throw new IllegalStateException("the listener fails");
+            });
+            List<Integer> seen = new ArrayList<>();
+            while (seen.size() < 3) {
+                seen.add(counts.poll(WAIT_MILLIS, TimeUnit.MILLISECONDS));
+            }
+            return seen.toString();
         }
     }
 

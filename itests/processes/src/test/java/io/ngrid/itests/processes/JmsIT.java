@@ -139,6 +139,11 @@ class JmsIT {
     }
 
     @Test
+    void aListenerThatThrowsUsesUpAttempts() {
+        assertThat(KARAF.probe("fail")).isEqualTo("[1, 2, 3]");
+    }
+
+    @Test
     void aMessageThatIsAlwaysRecoveredBecomesADeadLetter() {
         assertThat(KARAF.probe("poison")).isEqualTo("20");
         KARAF.awaitOutput("ngrid:queue-browse poison.dlq", "bad");
