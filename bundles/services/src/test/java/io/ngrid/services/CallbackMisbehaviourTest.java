@@ -292,6 +292,8 @@ class CallbackMisbehaviourTest {
         Set<String> implementedByNGrid = Set.of(
                 "AtomicPart",
                 "ClusterReady",
+                "ClientConnection",
+                "ClientGateway",
                 "Delivery",
                 "DistributedLock",
                 "DistributedMap",
@@ -304,9 +306,11 @@ class CallbackMisbehaviourTest {
                 "QueueAdmin",
                 "QueueConsumer",
                 "QueueElement",
+                "QueueScan",
                 "SingletonRegistration",
                 "TemporaryQueue");
-        Set<String> data = Set.of("Collection", "List", "Map", "Set", "Path");
+        // A stage that an application passes in is only a signal. The futures that NGrid returns are a kind.
+        Set<String> data = Set.of("Collection", "List", "Map", "Set", "Path", "CompletionStage");
         Set<Class<?>> found = new HashSet<>();
         for (Class<?> type : apiTypes()) {
             found.add(type);
