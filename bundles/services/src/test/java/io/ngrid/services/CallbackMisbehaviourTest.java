@@ -317,6 +317,9 @@ class CallbackMisbehaviourTest {
             Stream.of(type.getConstructors())
                     .forEach(constructor -> found.addAll(List.of(constructor.getParameterTypes())));
             for (Method method : type.getMethods()) {
+                if (type == NodeView.class && method.getName().equals("completeConsumers")) {
+                    continue; // only the management bundle calls it
+                }
                 found.addAll(List.of(method.getParameterTypes()));
                 if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {
                     found.add(method.getReturnType());
