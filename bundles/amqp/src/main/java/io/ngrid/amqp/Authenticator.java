@@ -19,7 +19,7 @@ public interface Authenticator {
      * @param user the user name, which is not empty
      * @param password the password, which is not empty
      * @return the user's roles, or an empty set if the user is unknown or the password is wrong
-     * @throws Exception if the check is impossible now; the client is told to try again later
+     * @throws Exception if the check is impossible now; the client then gets a temporary failure
      */
     Set<String> authenticate(String user, String password) throws Exception;
 

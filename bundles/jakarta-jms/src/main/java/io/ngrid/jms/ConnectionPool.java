@@ -50,7 +50,7 @@ final class ConnectionPool {
         return null;
     }
 
-    /** Returns a connection that nobody has used. */
+    /** Returns an unused connection. */
     SessionCache open(Login login) throws JMSException {
         SessionCache created = new SessionCache(connector.open(login.user(), login.password()), login);
         synchronized (this) {

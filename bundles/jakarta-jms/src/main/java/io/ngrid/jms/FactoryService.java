@@ -74,7 +74,7 @@ final class FactoryService implements ServiceFactory<ConnectionFactory>, Synchro
         return new ConnectionPool(new Connector(server, settings, name, application), settings.idleMax());
     }
 
-    /** Karaf's commands, among others, release the service and go on using its connections. */
+    /** Karaf's commands, among others, release the service and continue to use its connections. */
     @Override
     public void ungetService(
             Bundle bundle, ServiceRegistration<ConnectionFactory> registration, ConnectionFactory factory) {}

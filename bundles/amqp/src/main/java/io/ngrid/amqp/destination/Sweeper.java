@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what nobody needs. Native publishers do not evaluate selectors, so the server that holds a lock removes the publications that a
+ * Removes unused data. Native publishers do not evaluate selectors, so the server that holds a lock removes the publications that a
  * subscription does not match. Each server also removes the claims that crashes have left.
  */
 final class Sweeper implements AutoCloseable {

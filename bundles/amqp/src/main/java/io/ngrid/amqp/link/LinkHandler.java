@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LinkHandler {
     /**
-     * Releases what the link holds. It is called once, also if the link has not been opened yet, and the link must not
+     * Releases what the link holds. It is called once, even if the link has not been opened yet, and the link must not
      * be used afterwards.
      *
      * @return a stage that may complete on any thread. The client's detach, end or close is answered only then; if it

@@ -67,7 +67,7 @@ record Stored(
         return sections.with(Section.PROPERTIES, fields);
     }
 
-    /** The options of the offer decide, also if the payload is a message that the application has passed on. */
+    /** The options of the offer take precedence, even if the payload is a message that the application has forwarded. */
     private Message ofApplication(String codec) {
         Sections whole = codec.equals(Messages.AMQP) ? wholeMessage() : null;
         Sections sections = whole != null ? whole : Sections.of(body(codec));

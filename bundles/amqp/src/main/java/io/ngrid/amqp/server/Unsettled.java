@@ -11,7 +11,7 @@ import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.Role;
 
 /**
- * Makes the engine forget deliveries that nobody will settle. Its session would keep them, and their links, until it
+ * Makes the engine forget deliveries that will never be settled. Its session would keep them, and their links, until it
  * ends, which a pooled session never does. Used only on the loop.
  */
 final class Unsettled implements EngineHandler {

@@ -53,7 +53,7 @@ final class ListenerFuzzer {
     /** The SASL header, the login and the AMQP header precede the open frame. */
     private static final int OPEN = 3;
 
-    /** A replay goes on without an answer after this time. That makes a case less deep, and never fails it. */
+    /** A replay continues without an answer after this time. That makes a case less deep, and never fails it. */
     private static final int PATIENCE_MILLIS = 200;
 
     private static final int[] CODES = {0, 0x40, 0x43, 0x45, 0x70, 0x7f, 0x80, 0xa1, 0xb0, 0xc0, 0xd1, 0xf0, 0xff};
