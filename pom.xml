@@ -21,6 +21,7 @@
 
   <modules>
     <module>bundles</module>
+    <module>bundles/bom</module>
     <module>bundles/ngrid</module>
     <module>bundles/examples/greeter</module>
     <module>bundles/examples/worker</module>

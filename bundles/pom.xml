@@ -34,6 +34,7 @@
     <module>amqp</module>
     <module>jakarta-jms</module>
     <module>jms</module>
+    <module>testing</module>
     <module>examples/producer</module>
     <module>examples/consumer</module>
     <module>examples/shop</module>
@@ -181,6 +182,7 @@ Import-Package: ${ngrid-imports}, *
                 <include>io/ngrid/node/*.java</include>
                 <include>io/ngrid/spi/view/*.java</include>
                 <include>io/ngrid/storage/*.java</include>
+                <include>io/ngrid/testing/*.java</include>
               </sourceFileIncludes>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>

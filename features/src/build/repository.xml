@@ -40,6 +40,8 @@
     <publish module="jms"/>
     <publish module="jakarta-jms"/>
     <publish module="ngrid" artifact="ngrid"/>
+    <publish module="testing"/>
+    <copy file="${root}/bundles/bom/pom.xml" tofile="${repository}/io/ngrid/ngrid-bom/${project.version}/ngrid-bom-${project.version}.pom"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>
     <publish module="examples/consumer" artifact="ngrid-example-consumer"/>
     <publish module="examples/shop" artifact="ngrid-example-shop"/>

@@ -47,7 +47,8 @@ record ArchitectureRules(String base) {
             Map.entry("shell", List.of("api", "spi")),
             Map.entry("metrics", List.of("api", "spi")),
             Map.entry("console", List.of("api", "spi")),
-            Map.entry("examples", List.of("api")),
+            Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage")),
+Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 
     /** The packages of the pure cores. */

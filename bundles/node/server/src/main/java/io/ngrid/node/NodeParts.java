@@ -1,5 +1,6 @@
 package io.ngrid.node;
 
+import java.util.function.LongSupplier;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
@@ -51,6 +52,10 @@ final class NodeParts {
     private volatile boolean started;
 
     NodeParts(NGridConfig config, NodeDependencies dependencies) {
+        this(config, dependencies, new LeaseClock(), true);
+    }
+
+    NodeParts(NGridConfig config, NodeDependencies dependencies, LongSupplier leaseClock, boolean savesEvents) {
         this.config = config;
         this.storage = dependencies.storage();
         this.timeoutNanos = config.operationTimeout().toNanos();
@@ -63,13 +68,13 @@ final class NodeParts {
             callbacks.close();
             throw e;
         }
-        this.client = new EventLoopClient(config.nodeId(), engine, System::nanoTime, callbacks);
+        this.client = new EventLoopClient(config.nodeId(), engine, System::nanoTime, leaseClock, callbacks);
         this.backups = new Backups(config, engine, client, storage);
         this.definitions = new CatalogClient(client, timeoutNanos);
         this.steps = new AtomicSteps(client, timeoutNanos);
-        this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, new LeaseClock());
+        this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, leaseClock);
         this.temporaries = new TemporaryQueues(config.nodeId(), client, timeoutNanos, listenerThreads);
-        this.management = new ManagementAgent(config, engine, locks::overdueSingletons);
+        this.management = new ManagementAgent(config, engine, locks::overdueSingletons, savesEvents);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }

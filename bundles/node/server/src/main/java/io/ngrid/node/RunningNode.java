@@ -62,7 +62,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
         this(new NodeParts(config, dependencies), "");
     }
 
-    private RunningNode(NodeParts parts, String bundle) {
+    RunningNode(NodeParts parts, String bundle) {
         super(parts, parts.application("", bundle), bundle);
     }
 

@@ -87,7 +87,7 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     private final ListenerThreads listenerThreads = new ListenerThreads("test-listener");
 
     public OneNodeGrid() {
-        client = new EventLoopClient(NODE.node(), this, this::now, callbacks);
+        client = new EventLoopClient(NODE.node(), this, this::now, this::now, callbacks);
         callback.execute(client::enterCallbackThread);
         run(() -> proxy.onLeaderChange(LEADER, ++epoch, "", now()));
         loop.scheduleWithFixedDelay(() -> turn(this::tick), 1, 1, TimeUnit.MILLISECONDS);

@@ -67,7 +67,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
     private final EventLog events = new EventLog();
-    private final EventFile file;
+    private final @Nullable EventFile file;
     private final TaskTimer exchange;
     private final TaskTimer disk;
     private volatile boolean started;
@@ -82,13 +82,13 @@ public final class ManagementAgent implements AutoCloseable {
     private volatile long totalBytes = -1;
     private @Nullable NodeStatus observed;
 
-    public ManagementAgent(NGridConfig config, NodeEngine engine, Supplier<List<OverdueSingleton>> overdueSingletons) {
+    public ManagementAgent(NGridConfig config, NodeEngine engine, Supplier<List<OverdueSingleton>> overdueSingletons, boolean savesEvents) {
         this.config = config;
         this.engine = engine;
         this.overdueSingletons = overdueSingletons;
         leader = new LeaderCalls(engine);
         holders = new HolderCalls(engine, consumers);
-        file = new EventFile(config.dataDirectory());
+        file = savesEvents ? new EventFile(config.dataDirectory()) : null;
         exchange = executor("management");
         disk = executor("management-disk");
     }
@@ -99,7 +99,7 @@ public final class ManagementAgent implements AutoCloseable {
 
     /** Starts once the node has locked its data directory. */
     public void start() {
-        events.merge(file.read());
+        if (file != null) { events.merge(file.read()); }
         engine.onManagement((from, body) -> submit(() -> received(from, NoticeCodec.decode(body))));
         audit(Actor.CLUSTER, "node-started", config.nodeId().value(), true, "version " + status().version());
         statusChanged();
@@ -306,7 +306,7 @@ public final class ManagementAgent implements AutoCloseable {
         long total = directory.getTotalSpace(); // 0 on failure
         freeBytes = total == 0 ? -1 : directory.getUsableSpace();
         totalBytes = total == 0 ? -1 : total;
-        if (unsaved.getAndSet(false) && !file.write(events.entries())) {
+        if (file != null && unsaved.getAndSet(false) && !file.write(events.entries())) {
             unsaved.set(true);
         }
     }

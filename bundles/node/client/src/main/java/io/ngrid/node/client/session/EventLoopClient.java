@@ -67,7 +67,7 @@ public final class EventLoopClient implements GridClient {
     private final String node;
     private final Inbox inbox;
     private final LongSupplier nanoTime;
-    private final LeaseClock leaseClock;
+    private final LongSupplier leaseClock;
     private final LongSupplier thread;
     private final CallLimiter limiter;
     private final @Nullable CallbackExecutor callbacks;
@@ -107,13 +107,11 @@ public final class EventLoopClient implements GridClient {
     /**
      * Creates a client whose results reach application code.
      *
+     * @param leaseClock times the leases of deliveries; see {@link LeaseClock}
      * @param callbacks completes the futures that applications hold
      */
-    public EventLoopClient(NodeId node, Inbox inbox, LongSupplier nanoTime, CallbackExecutor callbacks) {
-        this(
-                node.value(),
-                inbox,
-                nanoTime,
+    public EventLoopClient(NodeId node, Inbox inbox, LongSupplier nanoTime, LongSupplier leaseClock, CallbackExecutor callbacks) {
+        this(node.value(), inbox, nanoTime, leaseClock,
                 EventLoopClient::currentThreadId,
                 MAX_PENDING_CALLS,
                 MAX_PENDING_BYTES,
@@ -126,22 +124,20 @@ public final class EventLoopClient implements GridClient {
      * @param thread supplies the ID of the current caller
      */
     public EventLoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
-        this("", inbox, nanoTime, thread, MAX_PENDING_CALLS, MAX_PENDING_BYTES, null);
+        this("", inbox, nanoTime, nanoTime, thread, MAX_PENDING_CALLS, MAX_PENDING_BYTES, null);
     }
 
     EventLoopClient(
             String node,
             Inbox inbox,
-            LongSupplier nanoTime,
-            LongSupplier thread,
-            int maxCalls,
+            LongSupplier nanoTime, LongSupplier leaseClock, LongSupplier thread, int maxCalls,
             long maxBytes,
             @Nullable CallbackExecutor callbacks) {
         this.node = node;
         this.callbacks = callbacks;
         this.inbox = inbox;
         this.nanoTime = nanoTime;
-        this.leaseClock = new LeaseClock(nanoTime, System::currentTimeMillis);
+        this.leaseClock = leaseClock;
         this.thread = thread;
         this.limiter = new CallLimiter(maxCalls, maxBytes);
     }

@@ -72,6 +72,9 @@ public final class Timekeeper {
 
     /** The current log time, without downtime that no leader has bridged yet. */
     long logTime(long now) {
+        if (state.role != null && state.role.requests.isReady()) {
+            return replication.logTime(now); // the leader's log defines the time that the clock follows
+        }
         return Math.max(replication.logTime(now), clock.measured(log.last(), now));
     }
 

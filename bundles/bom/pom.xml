@@ -1,0 +1,49 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <!-- No parent, because an import would also impose the parent's versions of other libraries. -->
+  <groupId>io.ngrid</groupId>
+  <artifactId>ngrid-bom</artifactId>
+  <version>1.5.0</version>
+  <packaging>pom</packaging>
+
+  <name>NGrid :: BOM</name>
+  <description>The versions of the artifacts that applications depend on, so that their POMs name only the release</description>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-api</artifactId>
+        <version>1.7.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-amqp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-nqueue-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+</project>

@@ -1,0 +1,25 @@
+package io.ngrid.node;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.consumer.Workers;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.loop.NodeDependencies;
+
+/**
+ * A node with the parts that {@code ngrid-testing} controls. This is not an API, and can change in any release.
+ *
+ * @hidden
+ */
+public record NodeInternals(NGridNode node, GridClient client, Workers<?> workers) {
+    /**
+     * Starts a node that does not access its data directory. Its holders do not time their leases, so a lease ends only
+     * when the log says so, however long a test or a debugger pauses.
+     */
+    public static NodeInternals start(NGridConfig config, NodeDependencies dependencies) {
+        NodeParts parts = new NodeParts(config, dependencies, () -> 0, false);
+        RunningNode node = new RunningNode(parts, "");
+        node.start();
+        return new NodeInternals(node, parts.client, parts.workers);
+    }
+}

@@ -1,0 +1,170 @@
+package io.ngrid.testing;
+
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryListener;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueListener;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.RecordedElement;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+/** Runs a listener in a real worker until its queue is idle or empty. Used once. */
+final class ListenerRun<E> implements DeliveryListener<E> {
+    /** Ends a run whose retries never would, long before its timeout. */
+    static final int MAX_DELIVERIES = 1_000;
+
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** A longer gap between two checks counts as this much, so that a breakpoint does not use up the timeout. */
+    private static final long MAX_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Incarnation node;
+    private final DistributedQueue<E> queue;
+    private final ConsumerSettings settings;
+    private final QueueListener<E> listener;
+    private final Duration timeout;
+
+    private final AtomicLong calls = new AtomicLong();
+    private final Set<Thread> running = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Integer> deliveries = new ConcurrentHashMap<>();
+    private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
+    private volatile @Nullable Throwable lastException;
+
+    private long lastCheckNanos = System.nanoTime();
+    private Duration spent = Duration.ZERO;
+
+    @SuppressWarnings("unchecked") // safe: a Delivery only produces elements
+    ListenerRun(Incarnation node, DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener, Duration timeout) {
+        this.node = node;
+        this.queue = queue;
+        // Handlers are still running at the end only if the run has failed.
+        this.settings = settings.withShutdownGrace(Duration.ZERO);
+        this.listener = (QueueListener<E>) Objects.requireNonNull(listener, "listener");
+        this.timeout = timeout;
+    }
+
+    @Override
+    public void onDelivery(Delivery<E> delivery) throws Exception {
+        running.add(Thread.currentThread());
+        calls.incrementAndGet();
+        try {
+            if (deliveries.merge(delivery.sequence(), 1, Integer::sum) > MAX_DELIVERIES) {
+                throw error("has delivered element " + delivery.sequence() + " " + MAX_DELIVERIES
+                        + " times; either max.deliveries is 0, or the attempts do not count, as when the listener's target is full");
+            }
+            Thread.currentThread().setContextClassLoader(listener.getClass().getClassLoader());
+            listener.onDelivery(delivery);
+        } catch (AssertionError e) { // the worker would treat it as a failed attempt, and the test would pass
+            failure.compareAndSet(null, e);
+            throw e;
+        } catch (Exception | Error e) {
+            lastException = e;
+            throw e;
+        } finally {
+            running.remove(Thread.currentThread());
+        }
+    }
+
+    void untilIdle() {
+        var unused = queue.size(); // creates the queue, or reports why it cannot be opened
+        long earlierReceipts = queueIn(node.sync()).totals().receipts();
+        try (QueueConsumer consumer = queue.consume(settings, this)) {
+            boolean idle;
+            do {
+                LockSupport.parkNanos(CHECK_NANOS);
+                // A handler can settle its element and then offer another, so none may run during the check.
+                long before = calls.get();
+                idle = running.isEmpty()
+                        && isIdle(node.state(), earlierReceipts)
+                        && isIdle(node.sync(), earlierReceipts)
+                        && calls.get() == before;
+                checkMayContinue();
+            } while (!idle);
+        }
+    }
+
+    void untilEmpty(Consumer<Duration> advance) {
+        while (true) {
+            untilIdle();
+            GridState state = node.sync();
+            QueueState rest = queueIn(state);
+            if (rest.totalSize() == 0) {
+                return;
+            } else if (rest.isPaused()) {
+                throw error("cannot become empty, because it is paused");
+            } else if (rest.available() == 0 && rest.deadline() != DeliveryRecord.NO_DEADLINE) {
+                advance.accept(Duration.ofNanos(Math.max(rest.deadline(), state.nextDeadline()) - state.time()));
+            }
+        }
+    }
+
+    /** Ignores the deliveries that were in flight before the run, which the test itself may hold. */
+    private boolean isIdle(GridState state, long earlierReceipts) {
+        QueueState current = queueIn(state);
+        if (current.available() > 0) {
+            return false;
+        }
+        for (Iterator<RecordedElement> leases = current.leasesFrom(0); leases.hasNext(); ) {
+            if (leases.next().record().receipt() > earlierReceipts) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private QueueState queueIn(GridState state) {
+        QueueState found = state.queue(queue.name());
+        if (found == null) {
+            throw new IllegalStateException("queue " + queue.name() + " does not exist on this test node");
+        }
+        return found;
+    }
+
+    private void checkMayContinue() {
+        AssertionError first = failure.get();
+        if (first != null) {
+            throw first;
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw error("was still being processed when the test was interrupted");
+        }
+        long now = System.nanoTime();
+        spent = spent.plusNanos(Math.min(now - lastCheckNanos, MAX_GAP_NANOS));
+        lastCheckNanos = now;
+        if (spent.compareTo(timeout) > 0) {
+            throw error("still has work after " + timeout.toMillis() + " ms of real time; if the listener needs longer, call setRunTimeout");
+        }
+    }
+
+    /** Includes the listener's last exception, and the stacks of the running handlers. */
+    private AssertionError error(String problem) {
+        QueueState state = queueIn(node.state());
+        int inFlight = state.held().inFlight();
+        AssertionError error = new AssertionError(
+                "queue " + queue.name() + " " + problem + " (ready: " + state.size() + ", in flight: " + inFlight
+                        + ", delayed: " + (state.held().all() - inFlight) + ", calls of the listener: " + calls + ")",
+                lastException);
+        for (Thread thread : running) {
+            if (!thread.equals(Thread.currentThread())) {
+                Exception stack = new Exception("the listener is running on " + thread.getName());
+                stack.setStackTrace(thread.getStackTrace());
+                error.addSuppressed(stack);
+            }
+        }
+        return error;
+    }
+}

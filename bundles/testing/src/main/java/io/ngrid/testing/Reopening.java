@@ -1,0 +1,99 @@
+package io.ngrid.testing;
+
+import io.ngrid.api.DistributedLock;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueAdmin;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+/** Keeps a handle usable across restarts, like an OSGi service: it repeats the call that returned the handle. */
+final class Reopening implements InvocationHandler {
+    private static final Set<Class<?>> HANDLES = Set.of(
+            DistributedQueue.class, DistributedTopic.class, DistributedMap.class, DistributedLock.class, QueueAdmin.class);
+
+    private interface Opener {
+        Object open() throws Throwable;
+    }
+
+    private final Supplier<NGridNode> current;
+    private final Opener opener;
+
+    // Guarded by this.
+    private @Nullable NGridNode openedOn;
+    private @Nullable Object target;
+
+    private Reopening(Supplier<NGridNode> current, Opener opener) {
+        this.current = current;
+        this.opener = opener;
+    }
+
+    static NGridNode node(Supplier<NGridNode> current) {
+        return new Reopening(current, current::get).as(NGridNode.class);
+    }
+
+    /** Whether a handle stems from another result of {@link #node} than the given one. */
+    @SuppressWarnings("ReferenceEquality")
+    static boolean isFromAnotherNode(Object handle, NGridNode node) {
+        Reopening handler = of(handle);
+        return handler != null && handler.current != Objects.requireNonNull(of(node)).current;
+    }
+
+    private static @Nullable Reopening of(@Nullable Object handle) {
+        return handle instanceof Proxy && Proxy.getInvocationHandler(handle) instanceof Reopening handler ? handler : null;
+    }
+
+    private <T> T as(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this));
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] given) throws Throwable {
+        @Nullable Object[] arguments = given == null ? new Object[0] : given;
+        if (method.getDeclaringClass() == Object.class && !(proxy instanceof Map)) {
+            return switch (method.getName()) {
+                case "equals" -> proxy == arguments[0];
+                case "hashCode" -> System.identityHashCode(proxy);
+                default -> target().toString();
+            };
+        }
+        if (!HANDLES.contains(method.getReturnType())) {
+            return call(method, arguments);
+        }
+        Reopening handle = new Reopening(current, () -> Objects.requireNonNull(call(method, arguments)));
+        var unused = handle.target(); // the call has its effect, or fails, now
+        return handle.as(method.getReturnType());
+    }
+
+    private @Nullable Object call(Method method, @Nullable Object[] arguments) throws Throwable {
+        @Nullable Object[] unwrapped = arguments.clone();
+        for (int i = 0; i < unwrapped.length; i++) {
+            Reopening handler = of(unwrapped[i]); // a queue must recognize itself, as in drainTo
+            unwrapped[i] = handler == null ? unwrapped[i] : handler.target();
+        }
+        try {
+            return method.invoke(target(), unwrapped);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private synchronized Object target() throws Throwable {
+        NGridNode node = current.get();
+        if (target == null || node != openedOn) {
+            target = opener.open();
+            openedOn = node;
+        }
+        return target;
+    }
+}

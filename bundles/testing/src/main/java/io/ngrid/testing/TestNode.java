@@ -1,0 +1,220 @@
+package io.ngrid.testing;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.QueueListener;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.loop.NodeOptions;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.function.Consumer;
+/**
+ * A single-node cluster for tests. It runs the production log, storage format, state machine and workers, but keeps its
+ * files in the heap and opens no port.
+ *
+ * <p>The cluster's time stands still until {@link #advance} or {@link #runUntilEmpty} moves it. It governs delays,
+ * retries, TTLs, leases and deduplication windows. Waits, such as that of {@code poll(timeout)}, take real time.
+ *
+ * <p>Any thread may use the node and its queues, topics and maps. Call the methods that advance time, restart or run a
+ * listener from one thread at a time.
+ */
+public final class TestNode implements AutoCloseable {
+    private static final Duration MAX_TIME = Duration.ofDays(36_500);
+
+    private final NGridConfig config;
+    private final HeapDisk disk = new HeapDisk();
+    private final ManualTime time = new ManualTime();
+    private final NGridNode node;
+    private volatile Incarnation current;
+    private volatile Duration runTimeout = Duration.ofMinutes(1);
+    private volatile boolean closed;
+
+    private TestNode(NGridConfig config) {
+        this.config = config;
+        current = new Incarnation(config, disk, time);
+        node = Reopening.node(() -> current.node());
+        // No lease would expire in the grace period after the election [Q8].
+        current.advance(current.state().expiry().leaseGrace().end());
+    }
+
+    /** Starts a node with the default configuration, and returns when it serves. */
+    public static TestNode start() {
+        return start(config -> {});
+    }
+
+    /**
+     * Starts a node, and returns when it serves.
+     *
+     * @param configuration changes settings such as {@code mapsMemoryMax}. The address, TLS and the data directory have no effect
+     * @throws ConfigurationException if a setting is invalid, or requires more than one node
+     */
+    public static TestNode start(Consumer<NGridConfig.Builder> configuration) {
+        NGridConfig.Builder builder = NGridConfig.builder().nodeId("test").dataDirectory(Path.of("memory"));
+        configuration.accept(builder);
+        NGridConfig config = builder.build();
+        if (!config.peers().isEmpty() || config.replicationQuorum() > 1) {
+            throw new ConfigurationException("a test node is alone, so it allows no peers and no replication.quorum above 1;"
+                    + " for a cluster, start several nodes with NGridNodes.start");
+        }
+        NodeOptions.check(config);
+        return new TestNode(config);
+    }
+
+    /** The node. It stays usable after a {@link #restart}, and so do the queues, topics and maps that it returns. */
+    public NGridNode node() {
+        return node;
+    }
+
+    /** Opens a queue, and creates it with the default settings if it does not exist. */
+    public <E> DistributedQueue<E> queue(String name, Codec<E> codec) {
+        return created(node.queue(name, codec));
+    }
+
+    /** Opens a queue, and creates it with the given settings if it does not exist. */
+    public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
+        return created(node.queue(settings, codec));
+    }
+
+    /**
+     * Opens the queue that an {@code io.ngrid.queue-*.cfg} file declares, so that a test has the deployed settings.
+     *
+     * @throws ConfigurationException if the file is invalid, contains a variable, or names another codec or other classes
+     */
+    public <E> DistributedQueue<E> queue(Path file, Codec<E> codec) {
+        return created(QueueFiles.open(node, file, codec));
+    }
+
+    /** Otherwise the first call on any handle would create the queue, with the settings of that handle. */
+    private static <E> DistributedQueue<E> created(DistributedQueue<E> queue) {
+        var unused = queue.size();
+        return queue;
+    }
+
+    /** Opens a topic, and creates it if it does not exist. */
+    public <E> DistributedTopic<E> topic(String name, Codec<E> codec) {
+        DistributedTopic<E> topic = node.topic(name, codec);
+        var unused = topic.subscriptions();
+        return topic;
+    }
+
+    /** Opens a map, and creates it if it does not exist. */
+    public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
+        DistributedMap<K, V> map = node.map(name, keys, values);
+        var unused = map.size();
+        return map;
+    }
+
+    /** A clock in UTC that moves with the cluster's time, for application code that reads the time. */
+    public Clock clock() {
+        return time.withZone(ZoneOffset.UTC);
+    }
+
+    /**
+     * Advances the cluster's time, and returns when every delay, TTL and lease that has ended has taken effect.
+     *
+     * <p>Running workers finish their current elements first, and handle none until this method returns. Locks,
+     * singletons and temporary queues stay with their owners. The lease of a delivery is not renewed if the test holds
+     * it, or if a listener calls this method.
+     *
+     * @throws IllegalArgumentException if the duration is negative, or the total would exceed 100 years
+     */
+    public void advance(Duration duration) {
+        if (duration.isNegative() || duration.compareTo(MAX_TIME.minusNanos(time.nanos())) > 0) {
+            throw new IllegalArgumentException("cannot advance by " + duration + ": time moves only forward, and by at most 100 years in total");
+        }
+        open().advance(duration.toNanos());
+    }
+
+    /**
+     * Stops the node as {@link NGridNode#close} does, and starts a new one from its files. The cluster's time does not move.
+     *
+     * <p>Workers, listeners, singletons, held locks and temporary queues end with the old node. Its unsettled deliveries
+     * return when their leases expire. As in production, no lease or deduplication window ends in the next five seconds.
+     */
+    public void restart() {
+        requireOutsideListener("restart");
+        open().node().close();
+        current = new Incarnation(config, disk, time);
+    }
+
+    /** Like {@link #runUntilIdle(DistributedQueue, ConsumerSettings, QueueListener)}, with the default settings. */
+    public <E> void runUntilIdle(DistributedQueue<E> queue, QueueListener<? super E> listener) {
+        runUntilIdle(queue, ConsumerSettings.DEFAULT, listener);
+    }
+
+    /**
+     * Runs a worker until the queue has nothing to deliver and all handlers have returned. Time does not move, so delayed
+     * elements and retries stay in the queue. An exception of the listener is a failed attempt, as in production.
+     *
+     * @throws AssertionError if the listener throws one, if an element needs more than 1,000 deliveries, or after the
+     *     {@linkplain #setRunTimeout timeout}
+     */
+    public <E> void runUntilIdle(DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
+        run(queue, settings, listener).untilIdle();
+    }
+
+    /** Like {@link #runUntilEmpty(DistributedQueue, ConsumerSettings, QueueListener)}, with the default settings. */
+    public <E> Duration runUntilEmpty(DistributedQueue<E> queue, QueueListener<? super E> listener) {
+        return runUntilEmpty(queue, ConsumerSettings.DEFAULT, listener);
+    }
+
+    /**
+     * Runs a worker until every element is acknowledged, expired or a dead letter. Whenever the queue is idle, time
+     * advances to its next deadline.
+     *
+     * @return the time that has passed in the cluster
+     * @throws AssertionError in the cases of {@link #runUntilIdle(DistributedQueue, ConsumerSettings, QueueListener)}, and if
+     *     the queue is paused with elements in it
+     */
+    public <E> Duration runUntilEmpty(DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
+        long start = time.nanos();
+        run(queue, settings, listener).untilEmpty(this::advance);
+        return Duration.ofNanos(time.nanos() - start);
+    }
+
+    /** Sets the real time after which {@code runUntilIdle} and {@code runUntilEmpty} fail. The default is one minute. */
+    public void setRunTimeout(Duration timeout) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("the timeout must be positive, but is " + timeout);
+        }
+        runTimeout = timeout;
+    }
+
+    private <E> ListenerRun<E> run(DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
+        if (Reopening.isFromAnotherNode(queue, node)) {
+            throw new IllegalArgumentException("queue " + queue.name() + " belongs to another test node; open it on this one");
+        }
+        return new ListenerRun<>(open(), queue, settings, listener, runTimeout);
+    }
+
+    private static void requireOutsideListener(String method) {
+        if (Delivery.current().isPresent()) { // an exception would only count as a failed attempt
+            throw new AssertionError("a listener cannot call " + method + "; to simulate a crash, receive the element in the test, and restart without settling it");
+        }
+    }
+
+    private Incarnation open() {
+        if (closed) {
+            throw new NodeClosedException("this test node is closed");
+        }
+        return current;
+    }
+
+    /** Stops the node and discards its data. Idempotent. */
+    @Override
+    public void close() {
+        closed = true;
+        current.node().close();
+        disk.erase();
+    }
+}

@@ -1,0 +1,144 @@
+package io.ngrid.testing;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.DeliveryListener;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueListener;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+@ExtendWith(NGridExtension.class)
+class ListenerRunTest {
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+    private final QueueListener<String> failing = order -> {
+        seen.add(order);
+        throw new IOException("no carrier");
+    };
+
+    private TestNode grid;
+    private DistributedQueue<String> queue;
+
+    @BeforeEach
+    void open(TestNode node) {
+        grid = node;
+        queue = grid.queue("orders", Codecs.string());
+        queue.add("a");
+    }
+
+    @Test
+    void failsTwentyTimesOverAnHourAndBecomesADeadLetter() {
+        assertThat(grid.runUntilEmpty(queue, failing)).isBetween(Duration.ofMinutes(46), Duration.ofMinutes(71));
+        assertThat(seen).hasSize(20);
+        assertThat(queue.deadLetters(0, 10)).singleElement().satisfies(letter -> {
+            assertThat(letter.attempts()).isEqualTo(20);
+            assertThat(letter.reason()).contains("no carrier");
+        });
+    }
+
+    @Test
+    void retryWaitsForTheClock() {
+        grid.runUntilIdle(queue, failing);
+        grid.runUntilIdle(queue, failing);
+        assertThat(seen).hasSize(1);
+        grid.advance(Duration.ofSeconds(2));
+        grid.runUntilIdle(queue, failing);
+        assertThat(seen).hasSize(2);
+    }
+
+    @Test
+    void includesWhatAHandlerOffersAfterItsAcknowledgement() {
+        DeliveryListener<String> chain = delivery -> {
+            delivery.ack();
+            seen.add(delivery.element());
+            if (seen.size() < 300) {
+                var unused = queue.offerAsync("next");
+            }
+        };
+        grid.runUntilIdle(queue, ConsumerSettings.DEFAULT.withConcurrency(4).withAutoPrefetch(), chain);
+        assertThat(seen).hasSize(300);
+    }
+
+    @Test
+    void deliveryOfTheTestDoesNotPreventIdleness() throws InterruptedException {
+        assertThat(queue.receive(Duration.ZERO, Duration.ofMinutes(1))).isPresent();
+        queue.add("b");
+        grid.runUntilIdle(queue, seen::add);
+        assertThat(seen).containsExactly("b");
+        assertThat(grid.runUntilEmpty(queue, seen::add)).hasMinutes(1);
+        assertThat(seen).containsExactly("b", "a");
+    }
+
+    @Test
+    void listenerCanOutlastItsLease() {
+        DeliveryListener<String> frozen = delivery -> {
+            if (delivery.attempt() == 1) {
+                grid.advance(Duration.ofMinutes(1));
+            }
+            seen.add(delivery.attempt() + " " + delivery.isHeld());
+        };
+        grid.runUntilIdle(queue, frozen);
+        assertThat(seen).containsExactly("1 false", "2 true");
+    }
+
+    @Test
+    void assertionInTheListenerFailsTheTest() {
+        AssertionError error = new AssertionError("wrong order");
+        assertThatThrownBy(() -> grid.runUntilEmpty(queue, order -> { throw error; })).isSameAs(error);
+    }
+
+    @Test
+    void listenerCannotRestart() {
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> grid.restart())).hasMessageContaining("cannot call restart");
+    }
+
+    @Test
+    void endlessRedeliveryFails() {
+        DeliveryListener<String> releasing = delivery -> {
+            seen.add(delivery.element());
+            delivery.release();
+        };
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, releasing)).hasMessageContaining("1000 times");
+        assertThat(seen).hasSize(ListenerRun.MAX_DELIVERIES);
+    }
+
+    @Test
+    void endlessWorkTimesOut() {
+        grid.setRunTimeout(Duration.ofMillis(100));
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, queue::add)).hasMessageContaining("still has work after 100 ms");
+    }
+
+    @Test
+    void interruptShowsWhereTheListenerHangs() {
+        Thread test = Thread.currentThread();
+        Throwable thrown = catchThrowable(() -> grid.runUntilIdle(queue, order -> {
+            test.interrupt();
+            new CountDownLatch(1).await();
+        }));
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(thrown).hasMessageContaining("interrupted").hasStackTraceContaining("the listener is running on");
+    }
+
+    @Test
+    void pausedQueueIsIdleButNotEmpty() {
+        queue.admin().pause();
+        grid.runUntilIdle(queue, seen::add);
+        assertThatThrownBy(() -> grid.runUntilEmpty(queue, seen::add)).hasMessageContaining("paused");
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void rejectsTheQueueOfAnotherNode() {
+        try (TestNode other = TestNode.start()) {
+            assertThatThrownBy(() -> other.runUntilIdle(queue, seen::add)).hasMessageContaining("another test node");
+        }
+    }
+}

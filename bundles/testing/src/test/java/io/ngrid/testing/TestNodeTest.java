@@ -1,0 +1,123 @@
+package io.ngrid.testing;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NodeClosedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+class TestNodeTest {
+    record Order(int id) {}
+
+    private static final Codec<Order> ORDERS = Codecs.kryo(Order.class.getClassLoader(), Order.class);
+
+    @TempDir
+    Path directory;
+
+    private final TestNode grid = TestNode.start();
+
+    @AfterEach
+    void close() {
+        grid.close();
+    }
+
+    @Test
+    void handlesAndDataSurviveARestart() {
+        DistributedTopic<String> topic = grid.topic("news", Codecs.string());
+        DistributedQueue<String> mail = topic.subscribe("mail", HeaderFilter.ALL);
+        DistributedMap<String, String> map = grid.map("prices", Codecs.string(), Codecs.string());
+        Set<Object> handles = new HashSet<>(List.of(topic, mail));
+        topic.publish("before");
+        map.put("k", "v");
+        long epoch = grid.node().epoch();
+
+        grid.restart();
+
+        assertThat(grid.node().canServe()).isTrue();
+        assertThat(grid.node().epoch()).isGreaterThan(epoch);
+        topic.publish("after");
+        assertThat(mail).containsExactly("before", "after");
+        assertThat(map).isEqualTo(Map.of("k", "v"));
+        assertThat(handles.contains(mail)).isTrue();
+        assertThatThrownBy(() -> mail.drainTo(mail)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void dataSurvivesCheckpoints() {
+        DistributedQueue<byte[]> queue = grid.queue("large", Codecs.bytes());
+        for (int i = 0; i < 400; i++) { // more than the heap, and enough for several checkpoints
+            queue.add(body(i));
+            if (i % 150 == 149) {
+                grid.restart();
+            }
+            if (i >= 10) {
+                assertThat(queue.poll()).isEqualTo(body(i - 10));
+            }
+        }
+    }
+
+    private static byte[] body(int number) {
+        byte[] body = new byte[1_500_000];
+        Arrays.fill(body, (byte) number);
+        return body;
+    }
+
+    @Test
+    void leavesNoFileAndNoThread() {
+        TestNode other = TestNode.start(config -> config.nodeId("tidy").dataDirectory(directory));
+        other.queue("orders", Codecs.string()).clear();
+        other.restart();
+        other.close();
+        other.close();
+        await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().contains("tidy")));
+        assertThat(directory).isEmptyDirectory();
+        assertThatThrownBy(other::restart).isInstanceOf(NodeClosedException.class);
+    }
+
+    @Test
+    void rejectsPeers() {
+        assertThatThrownBy(() -> TestNode.start(config -> config.peers("127.0.0.1:7401"))).hasMessageContaining("NGridNodes.start");
+    }
+
+    @Test
+    void usesTheSettingsOfAFile() throws IOException {
+        DistributedQueue<Order> queue = open("codec = kryo\ncapacity = 1\nclasses = old.Order = " + Order.class.getName());
+        assertThat(queue.offer(new Order(1))).isTrue();
+        assertThat(queue.offer(new Order(2))).isFalse();
+        assertThat(queue).containsExactly(new Order(1));
+    }
+
+    @Test
+    void fileDeclaresASubscription() throws IOException {
+        DistributedTopic<Order> topic = grid.topic("news", ORDERS);
+        DistributedQueue<Order> queue = open("topic = news");
+        topic.publish(new Order(1));
+        assertThat(queue).containsExactly(new Order(1));
+    }
+
+    @Test
+    void reportsAWrongFile() {
+        assertThatThrownBy(() -> open("capacty = 1")).hasMessageContainingAll("orders.cfg", "capacty");
+        assertThatThrownBy(() -> open("codec = kryo\nclasses = old.Order")).hasMessageContainingAll("orders.cfg", "old.Order", Order.class.getName());
+        assertThatThrownBy(() -> grid.queue(Path.of("none.cfg"), ORDERS)).hasMessageContaining(Path.of("none.cfg").toAbsolutePath().toString());
+    }
+
+    private DistributedQueue<Order> open(String lines) throws IOException {
+        return grid.queue(Files.writeString(directory.resolve("orders.cfg"), "name = orders\n" + lines), ORDERS);
+    }
+}
