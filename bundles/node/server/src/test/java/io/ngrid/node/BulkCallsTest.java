@@ -1,5 +1,7 @@
 package io.ngrid.node;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.ngrid.api.Codec;
 import static io.ngrid.api.OfferOptions.NONE;
 import static io.ngrid.api.OfferResult.Status.ADDED;
 import static io.ngrid.api.OfferResult.Status.DUPLICATE;
@@ -102,6 +104,47 @@ class BulkCallsTest {
         assertThat(held).map(delivery -> String.valueOf(delivery.element()[0])).isEqualTo(numbers(40));
         assertThat(held).allMatch(delivery -> delivery.attempt() == 1 && delivery.element().length == 1 << 20);
         held.forEach(Delivery::ack);
+    }
+
+    @Test
+    void laterReceivesAlsoReachTheSizeLimit() throws InterruptedException {
+        DistributedQueue<byte[]> queue = node.queue("uneven", Codecs.bytes());
+        for (int i = 0; i < 22; i++) {
+            queue.add(new byte[3 << 20]);
+        }
+        for (int i = 0; i < 2; i++) {
+            List<Delivery<byte[]>> held = queue.receive(1_000, Timeouts.HANG, LEASE);
+            assertThat(held).hasSize(11);
+            held.forEach(Delivery::ack);
+        }
+    }
+
+    @Test
+    void fullHeapInTheCodecCostsOneAttempt() throws InterruptedException {
+        AtomicBoolean full = new AtomicBoolean(true);
+        DistributedQueue<byte[]> queue = node.queue("heap", new Codec<>() {
+            @Override
+            public String name() {
+                return "bytes";
+            }
+
+            @Override
+            public byte[] encode(byte[] element) {
+                return element;
+            }
+
+            @Override
+            public byte[] decode(byte[] bytes) {
+                if (full.getAndSet(false)) {
+                    throw new OutOfMemoryError("planted");
+                }
+                return bytes;
+            }
+        });
+        queue.addAll(List.of(new byte[1], new byte[2]));
+
+        assertThat(queue.receive(2, Timeouts.HANG, LEASE)).map(Delivery::sequence).containsExactly(2L);
+        assertThat(queue.receive(2, Timeouts.HANG, LEASE)).map(Delivery::attempt).containsExactly(2);
     }
 
     @Test

@@ -271,9 +271,18 @@ final class QueueReceiver<E> {
                     throw unavailable;
                 }
                 if (wasInterrupted(e)) {
-                    nackBatch(received, sequence, e);
+                    // First, because the return of an earlier element of its key would make it stale [Q41].
+                    nack(id, e, "was interrupted");
+                    releaseBatch(received); // has no effect on that one
                     throw new InterruptedException(
                             "interrupted while decoding; the elements are returned to queue " + queue);
+                }
+                if (hasCause(e, OutOfMemoryError.class)) { // other code may have filled the heap
+                    nack(id, e, "ran out of memory");
+                    if (key != null) {
+                        returnedKeys.add(key);
+                    }
+                    continue;
                 }
                 String reason = guard.reject(e, ElementDecoder.causeOf(e));
                 if (reason != null) {
@@ -296,34 +305,23 @@ final class QueueReceiver<E> {
         }
         return bytes < GridClient.MAX_RECEIVE_BYTES / 2
                 ? DistributedQueue.MAX_RECEIVE
-                : (int) (GridClient.MAX_RECEIVE_BYTES * bodies.size() / bytes);
+                : (int) ((GridClient.MAX_RECEIVE_BYTES * bodies.size() + bytes - 1) / bytes); // the last may exceed it
     }
 
     /** Whether the codec failed because of an interrupt, in which case the element may be intact. Clears the interrupt flag. */
     private static boolean wasInterrupted(CodecException failure) {
         return Thread.interrupted()
-                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .anyMatch(InterruptedException.class::isInstance);
+                || hasCause(failure, InterruptedException.class);
     }
 
-    /**
-     * Returns a batch to the queue. The attempt counts for the interrupted element, so that one that always blocks its
-     * codec becomes a dead letter.
-     */
-    private void nackBatch(Result.Received received, long interrupted, CodecException failure) {
-        LOG.warn(
-                "queue={} sequence={} reason=\"{}\": its codec was interrupted; the attempt has failed",
-                queue,
-                interrupted,
-                Printable.message(failure.getMessage()));
-        // First, because the return of an earlier element of its key would make it stale [Q41].
-        settle(new DeliveryAction.Nack(
-                new DeliveryRef(queue, received.queue(), interrupted, received.receipt()),
-                RETRY_DELAY_NANOS,
-                true,
-                ElementDecoder.causeOf(failure).text(ElementDecoder.NOTE)));
-        releaseBatch(received); // has no effect on that one
+    private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).anyMatch(type::isInstance);
+    }
+
+    /** Retries an element that may be intact. The attempt counts, so one that always fails becomes a dead letter. */
+    private void nack(DeliveryRef id, CodecException failure, String problem) {
+        LOG.warn("queue={} sequence={} reason=\"{}\": its codec {}; the attempt has failed", queue, id.sequence(), Printable.message(failure.getMessage()), problem);
+        settle(new DeliveryAction.Nack(id, RETRY_DELAY_NANOS, true, ElementDecoder.causeOf(failure).text(ElementDecoder.NOTE)));
     }
 
     /** Returns a batch to the queue without counting an attempt. */
