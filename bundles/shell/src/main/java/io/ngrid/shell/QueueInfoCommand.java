@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.view.HeldElement;
 import io.ngrid.api.Names;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.QueueSummary;
@@ -39,10 +40,11 @@ public final class QueueInfoCommand extends TableCommand {
             if (isForTerminal(out)) {
                 out.print("");
             }
-            print(
-                    out,
-                    ElementTables.held(queues().held(queue)),
-                    ElementTables.deadLetters(queues().deadLetters(queue, 0, max)));
+            List<HeldElement> held = queues().held(queue);
+            print(out, ElementTables.held(held), ElementTables.deadLetters(queues().deadLetters(queue, 0, max)));
+            if (held.size() < status.deliveries().inFlight()) {
+                note(out, "All elements in flight: ngrid:element-list --state in-flight " + queue);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,7 +75,7 @@ class CommandsTest {
                 (self, part, actor) -> fake(part.getReturnType(), (service, method, args) -> {
                     String name = method.getName();
                     caughtUp |= name.equals("statusNow") || name.equals("storedSettings");
-                    if (name.equals("status") || name.equals("statusNow")) {
+                    if (!results.containsKey(name) && (name.equals("status") || name.equals("statusNow"))) {
                         return TablesTest.status(caughtUp ? List.of(currentQueue()) : List.of());
                     }
                     if (name.equals("queues")) {
@@ -251,6 +253,19 @@ class CommandsTest {
     void showsRecentChanges() {
         assertThat(run(new QueueListCommand())).contains(ORDERS);
         assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).contains("Capacity");
+    }
+
+    @Test
+    void incompleteListOfElementsInFlightNamesTheCommandForAll() {
+        HeldElement held = new HeldElement(5, "node-2", 1, 1_000);
+        results.put("status", TablesTest.status(List.of(), List.of(currentQueue()), FeatureLevel.LATEST));
+        results.put("deadLetters", List.of());
+        results.put("held", List.of(held, held));
+        run(new QueueInfoCommand(), "queue", ORDERS);
+        assertThat(errors.size()).isZero();
+        results.put("held", List.of(held));
+        run(new QueueInfoCommand(), "queue", ORDERS);
+        assertThat(errors.toString(StandardCharsets.UTF_8)).contains("ngrid:element-list --state in-flight orders");
     }
 
     @Test

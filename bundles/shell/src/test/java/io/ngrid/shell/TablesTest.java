@@ -115,9 +115,13 @@ class TablesTest {
     /** The same node with other queues. */
     static NodeStatus status(List<NodeStatus.QueueView> queues) {
         return status(STATUS.peers(), queues);
-    }
+}
 
     private static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues) {
+return status(peers, queues, STATUS.featureLevel());
+}
+
+static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues, int level) {
         return new NodeStatus(
                 STATUS.node(),
                 STATUS.address(),
@@ -135,8 +139,7 @@ class TablesTest {
                 STATUS.applied(),
                 STATUS.disk(),
                 STATUS.activity(),
-                STATUS.featureLevel(),
-                peers,
+                level, peers,
                 queues,
                 STATUS.maps(),
                 STATUS.downtimeMax(),
