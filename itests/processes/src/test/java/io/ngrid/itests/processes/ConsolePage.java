@@ -1,5 +1,10 @@
 package io.ngrid.itests.processes;
 
+import org.openqa.selenium.OutputType;
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -98,6 +103,15 @@ record ConsolePage(ChromeDriver browser) {
     /** Waits until the matching elements have exactly these texts. */
     void lists(String selector, String... expected) {
         eventually(selector).untilAsserted(() -> assertThat(texts(selector)).containsExactly(expected));
+    }
+
+    /** Saves the current view as {@code target/console-NAME.png}, for a review of its layout. */
+    void saveScreenshot(String name) {
+        try {
+            Files.write(Path.of("target", "console-" + name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Nullable

@@ -160,6 +160,14 @@ abstract class ConsoleSearchCases {
         open("viewer", "/events");
         page.type("Filter by action, target or user", "purge page-events");
         page.shows("table[aria-label=Events]", "queue-purge");
+
+        // The open page merges new events with those that it has loaded.
+        api.post("queue/create", "queue", "page-events-later");
+        api.post("queue/purge", "queue", "page-events-later");
+        page.type("Filter by action, target or user", "queue-purge page-events");
+        page.shows("table[aria-label=Events]", "page-events-later");
+        assertThat(page.texts("table[aria-label=Events] tbody tr")).hasSize(2);
+        api.post("queue/delete", "queue", "page-events-later");
     }
 
     private void open(String user, String fragment) {
