@@ -34,7 +34,7 @@ public final class AmqpConfig {
     /** The default TCP port. */
     public static final int DEFAULT_PORT = 5672;
 
-    /** The port of a server that accepts only {@link LocalLogin}s. */
+    /** The port of a server that opens only the loopback port of its {@link LocalLogin}s. */
     public static final int OFF = -1;
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -157,7 +157,7 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns what checks the logins.
+     * Returns the authenticator that checks logins.
      *
      * @return the authenticator
      */
@@ -186,7 +186,8 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the TCP port: 0 selects a free one, and {@link AmqpConfig#OFF} leaves only {@link LocalLogin}s.
+     * Returns the TCP port: 0 selects a free one, and {@link AmqpConfig#OFF} leaves only the loopback port of
+     * {@link LocalLogin}s.
      *
      * @return the value of {@code port}
      */
@@ -222,7 +223,8 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the file of authorities of which clients must present a certificate, in addition to their password.
+     * Returns the file of trusted authorities. If it is set, clients of the configured port need a certificate from one
+     * of them, in addition to their password.
      *
      * @return the value of {@code tls.trusted}
      */
@@ -285,7 +287,7 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the limit on connections.
+     * Returns the limit on connections, excluding those that use a {@link LocalLogin}.
      *
      * @return the value of {@code connections.max}
      */
@@ -294,7 +296,7 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the limit on connections that have not logged in yet.
+     * Returns the limit on connections that have not logged in yet, for each port.
      *
      * @return the value of {@code handshakes.max}
      */
@@ -330,7 +332,7 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the limit on the temporary destinations of a connection.
+     * Returns the limit on the temporary destinations and non-durable subscriptions of a connection.
      *
      * @return the value of {@code temporary.max}
      */
@@ -366,7 +368,8 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the time without a node that can serve after which clients are sent to other nodes; 0 lets them wait.
+     * Returns how long the node may be stopped or without a quorum before the server closes and refuses connections, so
+     * that clients fail over. With 0 they wait, as those that use a {@link LocalLogin} always do.
      *
      * @return the value of {@code outage.timeout}
      */
@@ -384,7 +387,8 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the lease that the server renews for what a client holds. If the server's process dies, it is freed after this time.
+     * Returns the lease that the server renews for the messages that a client holds. If the server's process dies, they
+     * return to their queues after this time.
      *
      * @return the value of {@code lease}
      */
@@ -471,7 +475,7 @@ public final class AmqpConfig {
         }
 
         /**
-         * Sets what checks the logins.
+         * Sets the authenticator that checks logins. It is required unless the port is {@link AmqpConfig#OFF}.
          *
          * @param value the authenticator
          * @return this builder

@@ -26,7 +26,7 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
 
     /**
      * Stops using a node, if it is the current one. Connections wait for the next node, at most for
-     * {@link AmqpConfig#outageTimeout()}.
+     * {@link AmqpConfig#outageTimeout()} unless they use a {@link LocalLogin}.
      *
      * @param node the node
      */
@@ -44,7 +44,7 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
 
     /**
      * Closes the connections with {@code amqp:connection:forced}, so that clients fail over, and waits until the
-     * server's threads have ended. Close the server before its node, so that unsettled messages return at once.
+     * server's threads have ended. Close the server before its node, so that unsettled messages return immediately.
      */
     @Override
     void close();

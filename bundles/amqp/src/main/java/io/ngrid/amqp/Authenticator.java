@@ -7,7 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Checks the user name and password of a connection. It is called on a few threads of its own, and may block.
+ * Checks the user name and password of a connection. It is called on dedicated threads, possibly concurrently, and may
+ * block.
  *
  * @since 1.5
  */

@@ -1,7 +1,7 @@
 package io.ngrid.amqp;
 
 /**
- * What a role may do with the queues and topics whose addresses match its patterns.
+ * An action that a role may perform on the queues and topics whose addresses match its patterns.
  *
  * @since 1.5
  */

@@ -21,20 +21,22 @@ import java.util.OptionalLong;
 
 /**
  * A durable, local FIFO queue of byte arrays. By default a change is durable when the call returns, and concurrent
- * calls share an fsync; {@link NQueueOptions} offers weaker guarantees. Memory use does not depend on the length of the
- * queue.
+ * calls share an fsync; {@link NQueueOptions} offers weaker guarantees. Memory use is two bounded caches and about 2
+ * MiB of index per GiB of backlog. Replicated queues share the segment store with this class, but never run an instance
+ * of it.
  *
  * <p>Sequence numbers start at 1. After a crash the queue holds every durable element exactly once and in order. A torn
  * write at the tail is truncated. Damage anywhere else raises a {@link CorruptionException} that reports the file and
  * offset.
  *
- * <p>This class is thread-safe. Calling threads perform no interruptible file I/O [D4]. An interrupt aborts a call only
+ * <p>This class is thread-safe. Calling threads perform no interruptible file I/O. An interrupt aborts a call only
  * while it waits for space in a full queue, and the interrupt status is always preserved.
  *
  * <p>A call that runs out of disk space or file descriptors throws {@link UnfinishedException}, and the queue recovers
- * automatically once the resource is available again [D3]. A poll that fails this way has removed nothing; an append
- * may or may not have been stored. Any other {@link StorageException}, such as a failed fsync, is fatal: nothing is
- * retried and every later call throws [D1]. Close the queue and reopen it.
+ * automatically once the resource is available again. A poll that fails this way has removed nothing; an append may or
+ * may not have been stored. Any other {@link StorageException}, such as a failed fsync, is fatal: nothing is retried
+ * and every later call throws. Close the queue and reopen it. With {@link NQueueOptions.Durability#INTERVAL}, a write
+ * that fails for lack of space is fatal too, because acknowledged changes are lost.
  */
 public final class NQueue implements AutoCloseable {
     /** Maximum size of an element, in bytes. */
@@ -136,7 +138,7 @@ public final class NQueue implements AutoCloseable {
      * @param body the element; the array must not be modified afterwards
      * @throws QueueFullException see {@link #append(byte[])}
      * @throws IllegalArgumentException if the sequence number does not increase or exceeds {@link #MAX_SEQUENCE}, or if
-     *     the element exceeds the queue's capacity
+     *     the element exceeds the queue's capacity or {@link #MAX_ELEMENT_BYTES}
      */
     public void append(long sequence, byte[] body) {
         if (sequence < 1) {
@@ -167,7 +169,8 @@ public final class NQueue implements AutoCloseable {
      * @param bodies the elements, at least one
      * @return the sequence number of the first element
      * @throws QueueFullException as for {@link #append(byte[])}, applied to the whole batch
-     * @throws IllegalArgumentException if the batch is empty or exceeds the queue's capacity
+     * @throws IllegalArgumentException if the batch is empty or exceeds the queue's capacity, or if an element exceeds
+     *     {@link #MAX_ELEMENT_BYTES}
      */
     public long appendAll(List<byte[]> bodies) {
         if (bodies.isEmpty()) {

@@ -44,7 +44,7 @@ public record NQueueOptions(
     public enum WhenFull {
         /** Block until space is available. */
         BLOCK,
-        /** Throw {@link QueueFullException}. */
+        /** Throw {@link QueueFullException}; {@link NQueue#offer} returns an empty result instead. */
         REJECT,
         /** Drop the oldest elements until the new ones fit. */
         DROP_OLDEST
@@ -72,7 +72,8 @@ public record NQueueOptions(
     }
 
     /**
-     * Returns the defaults: an unbounded queue with 16 MiB segments, 4 MiB caches and {@link Durability#FSYNC}.
+     * Returns the defaults: an unbounded queue with 16 MiB segments, 4 MiB caches and {@link Durability#FSYNC}. The
+     * interval is 100 ms.
      *
      * @return the default settings
      */
