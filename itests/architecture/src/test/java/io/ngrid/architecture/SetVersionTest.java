@@ -46,7 +46,7 @@ class SetVersionTest {
                     .doesNotContainPattern("ngrid[a-z-]*[-/]" + old);
         }
         assertThat(copy.resolve("pom.xml")).content().contains("\n  <version>91.2.3</version>");
-        assertThat(copy.resolve("docs/user-guide.md")).content().contains("<version>91.2.3</version>");
+        assertThat(copy.resolve("docs/plain-java.md")).content().contains("<version>91.2.3</version>");
         assertThat(copy.resolve("docs/nqueue.md")).content().contains("<version>91.2.3</version>");
         assertThat(copy.resolve("docs/upgrading.md")).content().contains("### Upgrading from before 1.5.0");
     }
