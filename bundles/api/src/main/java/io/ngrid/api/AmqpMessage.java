@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An element with the codec {@code ngrid.amqp}: a whole AMQP 1.0 message, as JMS and other clients send it. This class gives access to its body. Its
- * properties are the {@linkplain Delivery#headers headers} of the element. Immutable.
+ * An element with the codec {@code ngrid.amqp}: a whole AMQP 1.0 message, as JMS and other clients send it. This class
+ * gives access to its body. Its properties are the {@linkplain Delivery#headers headers} of the element. Immutable.
  *
  * <pre>{@code
  * DistributedQueue<AmqpMessage> orders = node.queue("orders", AmqpMessage.codec());
@@ -73,9 +73,10 @@ public final class AmqpMessage {
     /**
      * Decodes the body. Each call decodes it again.
      *
-     * @return a {@code String} for a {@code TextMessage}, a {@code Map} for a {@code MapMessage}, a {@code List} for a {@code StreamMessage}, and a
-     *     {@code byte[]} for a {@code BytesMessage} or an {@code ObjectMessage}, which is never deserialized; null if there is no body. Other values
-     *     are boxed primitives, {@code Instant} and {@code UUID}. An unsigned number has the next larger type, up to {@code BigInteger}
+     * @return a {@code String} for a {@code TextMessage}, a {@code Map} for a {@code MapMessage}, a {@code List} for a
+     *     {@code StreamMessage}, and a {@code byte[]} for a {@code BytesMessage} or an {@code ObjectMessage}, which is
+     *     never deserialized; null if there is no body. Other values are boxed primitives, {@code Instant} and
+     *     {@code UUID}. An unsigned number has the next larger type, up to {@code BigInteger}
      * @throws CodecException if the body is malformed
      */
     public @Nullable Object body() {
@@ -85,7 +86,8 @@ public final class AmqpMessage {
     /**
      * Returns the body as text.
      *
-     * @return the text of a {@code TextMessage}, or bytes that are valid in the character set of the content type, by default UTF-8; otherwise empty
+     * @return the text of a {@code TextMessage}, or bytes that are valid in the character set of the content type, by
+     *     default UTF-8; otherwise empty
      * @throws CodecException if the body is malformed
      */
     public Optional<String> text() {
@@ -104,7 +106,8 @@ public final class AmqpMessage {
     }
 
     /**
-     * Returns the MIME type of the body. That of an {@code ObjectMessage} is {@code application/x-java-serialized-object}.
+     * Returns the MIME type of the body. That of an {@code ObjectMessage} is
+     * {@code application/x-java-serialized-object}.
      *
      * @return the type, if the sender has set one
      */

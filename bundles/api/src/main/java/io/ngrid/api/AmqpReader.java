@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the body of an AMQP message, once, so that applications and operators can read it on nodes without the AMQP server. */
+/**
+ * Decodes the body of an AMQP message, once, so that applications and operators can read it on nodes without the AMQP
+ * server.
+ */
 final class AmqpReader {
     static final int DATA = 0x75;
     static final int VALUE = 0x77;

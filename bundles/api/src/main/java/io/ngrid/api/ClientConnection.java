@@ -6,7 +6,8 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A client's connection to a {@link ClientGateway}. All methods can be called on any thread, also after the connection
- * has ended, and none blocks. The client chooses most of the text, so pass it through {@link Printable} before logging it.
+ * has ended, and none blocks. The client chooses most of the text, so pass it through {@link Printable} before logging
+ * it.
  *
  * @since 1.5
  */

@@ -28,12 +28,12 @@ public interface ClusterSingleton {
      * The lock is renewed while this method runs, and released when it returns. Until then no other instance starts,
      * unless the lock is lost or the node closes.
      *
-     * <p>The thread is interrupted after the grace period, which is the service property {@code ngrid.shutdown.grace} or
-     * an argument of {@link NGridNode#singleton}. Do not return normally while the work is still running. If
-     * this method throws an {@link OutOfMemoryError}, it is called again once the heap has room, up to three times in all.
+     * <p>The thread is interrupted after the grace period, which is the service property {@code ngrid.shutdown.grace}
+     * or an argument of {@link NGridNode#singleton}. Do not return normally while the work is still running. If this
+     * method throws an {@link OutOfMemoryError}, it is called again once the heap has room, up to three times in all.
      *
-     * @throws Exception if the work may still be running; the lock is then not released, and another instance starts when
-     *     its lease expires
+     * @throws Exception if the work may still be running; the lock is then not released, and another instance starts
+     *     when its lease expires
      */
     void stop() throws Exception;
 }

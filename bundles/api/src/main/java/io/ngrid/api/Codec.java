@@ -12,8 +12,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * threads. The encoded form must depend only on the object. A codec for map keys must be deterministic, because keys
  * are compared by their encoded bytes.
  *
- * <p>In OSGi, a codec that is registered as a service with the property {@code ngrid.codec} can be named in the settings
- * of a queue or map; see {@link CodecFactory}.
+ * <p>In OSGi, a codec that is registered as a service with the property {@code ngrid.codec} can be named in the
+ * settings of a queue or map; see {@link CodecFactory}.
  *
  * @param <T> the type of the objects
  */

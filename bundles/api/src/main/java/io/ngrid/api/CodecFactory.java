@@ -10,8 +10,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>While there is no such service, calls wait for it up to their timeout and then throw
  * {@link NotExecutedException}; asynchronous calls fail immediately. Workers and map listeners resume when it returns.
- * Of several services with one name, the one with the highest {@code service.ranking} is used, and none if two share it.
- * A service that replaces another must decode what that one has encoded.
+ * Of several services with one name, the one with the highest {@code service.ranking} is used, and none if two share
+ * it. A service that replaces another must decode what that one has encoded.
  *
  * @since 1.4
  */

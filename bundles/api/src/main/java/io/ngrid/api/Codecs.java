@@ -77,11 +77,6 @@ public final class Codecs {
      * the existing entry. A {@code LinkedList}, {@code TreeSet} or similar collection matches other lists, sets or maps
      * only in a field declared as {@code List}, {@code Set} or {@code Map}.
      *
-     * <p><b>Feature level 0.</b> The rules above apply from feature level 1, and to direct calls of
-     * {@link Codec#encode(Object)}. At level 0 the cluster may still contain nodes of the first release, so the codec
-     * writes their format. That format supports fewer collections, allows only fields of simple types to be added and
-     * allows no changes to record components. Objects that it would not preserve are rejected.
-     *
      * @param loader the application's class loader; the codec uses no other, including the thread context class loader
      * @param classes the classes to register, in order
      * @param <T> the type of the objects

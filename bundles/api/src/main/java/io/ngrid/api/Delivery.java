@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * other consumers, until it is acknowledged or its lease expires. After expiry it is redelivered from its original
  * position, ahead of later elements.
  *
- * <p><b>Leases.</b> Leases are measured in cluster time, which does not advance while all nodes are down. No lease
+ * <p><b>Leases.</b> The time during which all nodes are down does not count toward a lease. No lease
  * expires in the first five seconds after a new leader takes over. A lease is not tied to a connection: it survives the
  * failure of the leader and of the node that received the element. Call {@link #extend} before the lease expires if
  * processing takes longer.
@@ -56,7 +56,8 @@ public interface Delivery<E> {
     long sequence();
 
     /**
-     * Returns the number of times the element has been delivered, including this delivery.
+     * Returns the number of times the element has been delivered, including this delivery. Released deliveries do not
+     * count.
      *
      * @return the attempt number, starting at 1
      */
@@ -99,8 +100,8 @@ public interface Delivery<E> {
      * attempt.
      *
      * @param delay the time from now until the element becomes available; at most {@link #MAX_DELAY}
-     * @param reason a description of the failure, shown as its {@linkplain QueueElement#lastError last error}, or if it becomes a dead letter; truncated to
-     *     {@value #MAX_REASON} characters
+     * @param reason a description of the failure, shown as its {@linkplain QueueElement#lastError last error}, or if it
+     *     becomes a dead letter; truncated to {@value #MAX_REASON} characters
      */
     void nack(Duration delay, String reason);
 
@@ -256,7 +257,8 @@ public interface Delivery<E> {
     }
 
     /**
-     * Returns the {@linkplain OfferOptions#withAttachment attachment} with which the element was offered. Its headers are part of {@link #headers}.
+     * Returns the {@linkplain OfferOptions#withAttachment attachment} with which the element was offered. Its headers
+     * are part of {@link #headers}.
      *
      * @return a copy of the bytes, if any
      * @since 1.5
@@ -266,8 +268,9 @@ public interface Delivery<E> {
     }
 
     /**
-     * Returns the same delivery without its element, headers and attachment, for a consumer that holds many deliveries after it has passed
-     * their content on. It shares the lease with this object, and its {@link #element} throws an {@link IllegalStateException}.
+     * Returns the same delivery without its element, headers and attachment, for a consumer that holds many deliveries
+     * after it has passed their content on. It shares the lease with this object, and its {@link #element} throws an
+     * {@link IllegalStateException}.
      *
      * @return the smaller delivery; this object if it cannot drop its content, as in a {@link QueueListener}
      * @since 1.5
@@ -277,10 +280,12 @@ public interface Delivery<E> {
     }
 
     /**
-     * Shows operators who holds this delivery, for code that passes deliveries on, such as a gateway. It does not block.
+     * Shows operators who holds this delivery, for code that passes deliveries on, such as a gateway. It does not
+     * block.
      *
      * @param holder describes the recipient; empty for the calling bundle
-     * @param handling whether the recipient works on it now. Otherwise it waits in a buffer, which is not reported as a hung handler
+     * @param handling whether the recipient works on it now. Otherwise it waits in a buffer, which is not reported as a
+     *     hung handler
      * @since 1.5
      */
     default void reportHolder(String holder, boolean handling) {}

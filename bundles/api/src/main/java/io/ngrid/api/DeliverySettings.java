@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param capacityBytes the maximum total size of the elements in bytes, at least 1; unbounded if unset
  * @param strict whether delivery pauses while an element is in flight or waiting for redelivery; {@code false} if unset
  * @param deadLetters the name of the dead-letter queue; {@code NAME.dlq} if unset
- * @param dedupWindow how long deduplication keys are remembered, 1 second to 366 days; by default {@link #DEFAULT_DEDUP_WINDOW}
+ * @param dedupWindow how long deduplication keys are remembered, 1 second to 366 days; by default
+ *     {@link #DEFAULT_DEDUP_WINDOW}
  * @param topic the name of the {@link DistributedTopic} that the queue subscribes to; none if unset
  * @param filter the publications of that topic that enter the queue; all if unset
  * @since 1.1

@@ -62,6 +62,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      *
      * @param key the key to look up
      * @return the value, or {@code null} if the replica does not contain the key
+     * @throws NotExecutedException if the replica cannot be trusted, because its state may have diverged
      */
     @Nullable
     V getLocal(K key);

@@ -13,8 +13,8 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A durable queue that is replicated to every node of the cluster. It is FIFO among elements of the same
- * {@linkplain OfferOptions#withPriority priority}. The <em>head</em> and the <em>queue order</em> put higher priorities first; iterators
- * and streams use the order of the offers.
+ * {@linkplain OfferOptions#withPriority priority}. The <em>head</em> and the <em>queue order</em> put higher priorities
+ * first; iterators and streams use the order of the offers.
  *
  * <p><b>Consuming.</b> {@code poll}, {@code take} and related methods remove an element before it is processed, so the
  * element is lost if the consumer crashes. {@link #receive} instead leases the element until the consumer acknowledges
@@ -50,13 +50,13 @@ import org.osgi.annotation.versioning.ProviderType;
  * asynchronous call until its future completes, because an OSGi service defers encoding until a node is available.
  *
  * <p><b>Collection methods.</b> {@code null} elements are rejected with {@link NullPointerException};
- * {@code contains(null)} and {@code remove(null)} return {@code false}. Returned elements are copies. Elements cannot be
- * removed by value: {@code remove(Object)}, {@code removeAll}, {@code retainAll}, {@code removeIf} and
+ * {@code contains(null)} and {@code remove(null)} return {@code false}. Returned elements are copies. Elements cannot
+ * be removed by value: {@code remove(Object)}, {@code removeAll}, {@code retainAll}, {@code removeIf} and
  * {@code Iterator.remove} throw {@link UnsupportedOperationException}. To remove an element by its sequence, use
- * {@link #cancel} or {@link QueueAdmin#delete}. Iterators, spliterators and streams are weakly
- * consistent and fetch elements in pages. They do not report a size, and never return an element offered after their
- * creation. {@code equals} and {@code hashCode} use identity, so two handles for the same queue are not equal.
- * {@code toString} returns the name rather than the elements, and does not contact the cluster.
+ * {@link #cancel} or {@link QueueAdmin#delete}. Iterators, spliterators and streams are weakly consistent and fetch
+ * elements in pages. They do not report a size, and never return an element offered after their creation.
+ * {@code equals} and {@code hashCode} use identity, so two handles for the same queue are not equal. {@code toString}
+ * returns the name rather than the elements, and does not contact the cluster.
  *
  * <p>{@code addAll} encodes all elements first and then appends them in order, in batches of one MiB. If the queue
  * fills up, it throws {@link IllegalStateException} and the elements appended so far remain in the queue. Use
@@ -142,9 +142,9 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     List<E> pollBatch(int max, Duration timeout) throws InterruptedException;
 
     /**
-     * Transfers to a collection all elements that are in the queue when the call starts. Delayed and in-flight elements stay, and so do
-     * those that wait for one of them because of their ordering key. An element with a higher priority that is offered during the call can
-     * be transferred instead of an earlier one.
+     * Transfers to a collection all elements that are in the queue when the call starts. Delayed and in-flight elements
+     * stay, and so do those that wait for one of them because of their ordering key. An element with a higher priority
+     * that is offered during the call can be transferred instead of an earlier one.
      *
      * @param target the destination; must not be a handle for this queue
      * @return the number of elements transferred
@@ -174,7 +174,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     int drainTo(Collection<? super E> target, int max);
 
     /**
-     * Returns the number of elements. Unlike {@link #size()}, the result is not capped at {@link Integer#MAX_VALUE}.
+     * Returns the number of ready elements, without delayed and in-flight ones. Unlike {@link #size()}, the result is
+     * not capped at {@link Integer#MAX_VALUE}.
      *
      * @return the number of elements
      */
@@ -229,13 +230,11 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
 
     /**
      * Moves dead letters back into this queue, oldest first, as far as capacity allows. Each element returns to its
-     * original position with its attempt count reset and without a time to live. Dead letters created before feature
-     * level 4 are appended to the tail instead. An element with an ordering key precedes all elements of that key that have no
-     * delivery attempt.
+     * original position with its attempt count reset and without a time to live. An element with an ordering key
+     * precedes all elements of that key that have no delivery attempt.
      *
      * <p>Each element is in exactly one of the two queues at all times, even if a failure interrupts the call. Elements
-     * that become dead letters during the call are not moved. At feature levels 4 and 5 the guarantee is weaker: the
-     * call moves at most as many elements as there were dead letters when it started.
+     * that become dead letters during the call are not moved.
      *
      * @param max the maximum number of elements to move
      * @return the number of elements moved
@@ -406,7 +405,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Appends an element with a deduplication key, an ordering key, a priority or other options. Does not wait for capacity. With a deduplication key, it is safe to repeat the call after an {@link OutcomeUnknownException}.
+     * Appends an element with a deduplication key, an ordering key, a priority or other options. Does not wait for
+     * capacity. With a deduplication key, it is safe to repeat the call after an {@link OutcomeUnknownException}.
      *
      * @param element the element
      * @param options its options
@@ -431,7 +431,9 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Returns the part of an atomic operation that appends an element with options. A duplicate prevents the whole operation, with {@link AtomicResult.Status#DUPLICATE}.
+     * Returns the part of an atomic operation that appends an element with options. A duplicate prevents the whole
+     * operation, with {@link AtomicResult.Status#DUPLICATE}, unless it is
+     * {@linkplain OfferOptions#withDuplicateOmitted omitted}.
      *
      * @param element the element
      * @param options its options
@@ -443,7 +445,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Removes an element that is waiting: ready, delayed, or behind another with its ordering key. Its deduplication key is still remembered.
+     * Removes an element that is waiting: ready, delayed, or behind another with its ordering key. Its deduplication
+     * key is still remembered.
      *
      * @param sequence the sequence from {@link OfferResult}
      * @return false if the element is in flight, is a dead letter, or does not exist
@@ -468,8 +471,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Atomically appends elements in order, each with its own options. Duplicates are omitted, also within the list. If the others do not all
-     * fit, none is added.
+     * Atomically appends elements in order, each with its own options. Duplicates are omitted, also within the list. If
+     * the others do not all fit, none is added.
      *
      * @param elements up to {@value NGridNode#MAX_PARTS} elements with a total size of at most 8 MiB
      * @param options provides the options of each element, on the calling thread
@@ -493,8 +496,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * The asynchronous form of {@link #receive(int, Duration, Duration)}. It uses no thread while it waits. If the caller cancels or
-     * completes the future, the wait ends, and elements that were leased meanwhile are released.
+     * The asynchronous form of {@link #receive(int, Duration, Duration)}. It uses no thread while it waits. If the
+     * caller cancels or completes the future, the wait ends, and elements that were leased meanwhile are released.
      *
      * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
      * @param wait the maximum time to wait for the first element
@@ -507,12 +510,14 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Like {@link #receiveAsync(int, Duration, Duration)}, but the caller can end the wait and still get what was leased meanwhile.
+     * Like {@link #receiveAsync(int, Duration, Duration)}, but the caller can end the wait and still get what was
+     * leased meanwhile.
      *
      * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
      * @param wait the maximum time to wait for the first element
      * @param lease the lease duration
-     * @param stop ends the wait when it completes in any way. It refers to the call until then, so use one for each call
+     * @param stop ends the wait when it completes in any way. It refers to the call until then, so use one for each
+     *     call
      * @return a future of the deliveries; after a stop, it can be empty although the queue has ready elements
      * @since 1.5
      */
@@ -522,9 +527,9 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Leases those of the given elements that are ready, without waiting. A consumer can thus scan with {@link QueueAdmin#list}, and lease only
-     * what it wants. A paused queue delivers nothing, and a strict queue only elements that no other ready element precedes. An element that
-     * waits for its ordering key is not ready.
+     * Leases those of the given elements that are ready, without waiting. A consumer can thus examine elements with
+     * {@link QueueAdmin#scan}, and lease only what it wants. A paused queue delivers nothing, and a strict queue only
+     * elements that no other ready element precedes. An element that waits for its ordering key is not ready.
      *
      * @param sequences up to {@value #MAX_RECEIVE} sequences, in the order of preference
      * @param lease the lease duration
@@ -536,11 +541,12 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Leases the elements that follow the given deliveries in their ordering keys, without waiting. No other consumer gets an element of such
-     * a key until all its deliveries are settled. If one is returned or its lease expires, the later deliveries of its key become stale, and
-     * their attempts do not count.
+     * Leases the elements that follow the given deliveries in their ordering keys, without waiting. No other consumer
+     * gets an element of such a key until all its deliveries are settled. If one is returned or its lease expires, the
+     * later deliveries of its key become stale, and their attempts do not count.
      *
-     * @param held up to {@value #MAX_RECEIVE} deliveries of this queue; those that are stale or have no ordering key are ignored
+     * @param held up to {@value #MAX_RECEIVE} deliveries of this queue; those that are stale or have no ordering key
+     *     are ignored
      * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
      * @param lease the lease duration
      * @return a future of the deliveries, in order within each key; cancellation works as for {@link #receiveAsync}
@@ -554,8 +560,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Extends the leases of many deliveries; see {@link Delivery#extend}.
      *
-     * <p>This method and the two that return many deliveries are not atomic. If the future fails with an {@link OutcomeUnknownException},
-     * repeat the call; deliveries that were already returned are then stale.
+     * <p>This method and the two that return many deliveries are not atomic. If the future fails with an
+     * {@link OutcomeUnknownException}, repeat the call; deliveries that were already returned are then stale.
      *
      * @param deliveries up to {@value NGridNode#MAX_PARTS} deliveries of this queue
      * @param lease the new lease duration
@@ -579,11 +585,12 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Returns many deliveries to the queue, and counts the attempt of each; see {@link Delivery#nack(Duration, String)}.
+     * Returns many deliveries to the queue, and counts the attempt of each; see
+     * {@link Delivery#nack(Duration, String)}.
      *
      * @param deliveries up to {@value NGridNode#MAX_PARTS} deliveries of this queue
      * @param delay the time before they are delivered again
-     * @param reason recorded for those that become dead letters
+     * @param reason recorded as their last error, or as the reason of those that become dead letters
      * @return a future of the deliveries that were stale; all others were returned
      * @since 1.5
      */

@@ -7,8 +7,9 @@ import org.osgi.annotation.versioning.ProviderType;
 /**
  * Delivers each publication to all of its subscriptions. A subscription is an ordinary {@link DistributedQueue}.
  *
- * <p>A publication reaches every matching subscription that exists when it is committed, or none, and all subscriptions get publications in
- * the same order. A topic stores nothing for later subscriptions. Durability, errors, timeouts and threading are those of an offer to a queue.
+ * <p>A publication reaches every matching subscription that exists when it is committed, or none, and all subscriptions
+ * get publications in the same order. A topic stores nothing for later subscriptions. Durability, errors, timeouts and
+ * threading are those of an offer to a queue.
  *
  * @param <E> the type of the elements
  * @since 1.5
@@ -38,11 +39,13 @@ public interface DistributedTopic<E> {
     void publish(E element);
 
     /**
-     * Publishes an element with options. The topic remembers a deduplication key; all other options apply in each subscription.
+     * Publishes an element with options. The topic remembers a deduplication key; all other options apply in each
+     * subscription.
      *
      * @param element the element
      * @param options its options
-     * @return {@code ADDED} or {@code DUPLICATE}, with the publication's number in the topic. It has its own sequence in each subscription
+     * @return {@code ADDED} or {@code DUPLICATE}, with the publication's number in the topic. It has its own sequence
+     *     in each subscription
      * @throws SubscriptionFullException see {@link #publish(Object)}
      */
     OfferResult publish(E element, OfferOptions options);
@@ -65,8 +68,8 @@ public interface DistributedTopic<E> {
     CompletableFuture<OfferResult> publishAsync(E element, OfferOptions options);
 
     /**
-     * Returns a part for {@link NGridNode#atomically} that publishes an element. If a subscription is full, that call throws
-     * {@link SubscriptionFullException}.
+     * Returns a part for {@link NGridNode#atomically} that publishes an element. If a subscription is full, that call
+     * throws {@link SubscriptionFullException}.
      *
      * @param element the element
      * @param options its options, or {@link OfferOptions#NONE}
@@ -75,8 +78,9 @@ public interface DistributedTopic<E> {
     AtomicPart publishing(E element, OfferOptions options);
 
     /**
-     * Creates the durable subscription {@code TOPIC.NAME} unless it exists, and sets its filter. It gets every later publication that matches,
-     * until {@link NGridNode#deleteQueue} deletes it. Its other settings are those of any queue.
+     * Creates the durable subscription {@code TOPIC.NAME} unless it exists, and sets its filter. It gets every later
+     * publication that matches, until {@link NGridNode#deleteQueue} deletes it. Its other settings are those of any
+     * queue.
      *
      * @param name the name of the subscription
      * @param filter the publications that enter it, or {@link HeaderFilter#ALL}
@@ -86,11 +90,12 @@ public interface DistributedTopic<E> {
     DistributedQueue<E> subscribe(String name, HeaderFilter filter);
 
     /**
-     * Creates a subscription that exists until it is closed or its process ends. It never causes a publication to be refused: at its limit, it
-     * drops its oldest elements and {@linkplain TemporaryQueue#onMissed notifies its owner}.
+     * Creates a subscription that exists until it is closed or its process ends. It never causes a publication to be
+     * refused: at its limit, it drops its oldest elements and {@linkplain TemporaryQueue#onMissed notifies its owner}.
      *
      * @param filter the publications that enter it, or {@link HeaderFilter#ALL}
-     * @param capacityBytes the limit on the total size of its elements, such as {@link TemporaryQueue#DEFAULT_CAPACITY_BYTES}
+     * @param capacityBytes the limit on the total size of its elements, such as
+     *     {@link TemporaryQueue#DEFAULT_CAPACITY_BYTES}
      * @return the subscription
      */
     TemporaryQueue<E> subscribeTemporarily(HeaderFilter filter, long capacityBytes);

@@ -5,7 +5,8 @@ import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
- * A page of elements in order of sequence, from {@link QueueAdmin#list}. Only {@link #next} shows whether it is the last one.
+ * A page of elements in order of sequence, from {@link QueueAdmin#list}. Only {@link #next} shows whether it is the
+ * last one.
  *
  * @param elements the elements; fewer than requested if they are large or far apart. Empty only on the last page
  * @param next the sequence at which the next page starts; empty on the last page

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The time to live that a write gives to a map entry.
  *
  * @param ttl the time to live of the entry, 1 second to 366 days; null for the map's default
- * @param keepExisting whether an existing entry keeps its expiry, or lack of one; the TTL then applies only to a new entry
+ * @param keepExisting whether an existing entry keeps its expiry, or lack of one; the TTL then applies only to a new
+ *     entry
  * @since 1.4
  */
 public record Expiry(@Nullable Duration ttl, boolean keepExisting) {

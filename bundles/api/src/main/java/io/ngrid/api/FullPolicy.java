@@ -8,8 +8,8 @@ public enum FullPolicy {
      */
     REJECT,
     /**
-     * The oldest elements that are ready or wait only for their ordering key are dropped to make room. Delayed, retrying and in-flight
-     * elements stay, so an offer fails, as with {@link #REJECT}, if they leave too little room.
+     * The oldest elements that are ready or wait only for their ordering key are dropped to make room. Delayed,
+     * retrying and in-flight elements stay, so an offer fails, as with {@link #REJECT}, if they leave too little room.
      */
     DROP_OLDEST
 }

@@ -20,14 +20,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the publications that enter a subscription. A publication matches if it has every header that the filter names, each with one of
- * the listed values. Names and values are compared exactly. Immutable.
+ * Selects the publications that enter a subscription. A publication matches if it has every header that the filter
+ * names, each with one of the listed values. Names and values are compared exactly. Immutable.
  *
- * <p>The text form is {@code region=eu|us, type=order}, or {@code all}. Spaces around names and values are ignored, and a backslash makes the
- * next character literal. There is no negation, wildcard or comparison. So that they are not mistaken for one, the characters
- * {@code ! < > ( ) * ' "} need a backslash, and so does the space before the words {@code and} and {@code or}.
+ * <p>The text form is {@code region=eu|us, type=order}, or {@code all}. Spaces around names and values are ignored, and
+ * a backslash makes the next character literal. There is no negation, wildcard or comparison. So that they are not
+ * mistaken for one, the characters {@code ! < > ( ) * ' "} need a backslash, and so does the space before the words
+ * {@code and} and {@code or}.
  *
- * <p>A filter can instead be a {@linkplain #selector(String) selector}, whose text form is {@code selector(TEXT)} with the text unchanged.
+ * <p>A filter can instead be a {@linkplain #selector(String) selector}, whose text form is {@code selector(TEXT)} with
+ * the text unchanged.
  *
  * @since 1.5
  */
@@ -70,8 +72,9 @@ public final class HeaderFilter {
     }
 
     /**
-     * Returns a filter that publishers evaluate, such as a JMS selector. The cluster does not interpret the text: the subscription gets every
-     * publication that does not list it in {@link OfferOptions#withUnmatchedSelectors}, so its consumers must evaluate it too.
+     * Returns a filter that publishers evaluate, such as a JMS selector. The cluster does not interpret the text: the
+     * subscription gets every publication that does not list it in {@link OfferOptions#withUnmatchedSelectors}, so its
+     * consumers must evaluate it too.
      *
      * @param text 1 to {@value #MAX_SELECTOR} characters
      * @return the filter
@@ -97,7 +100,8 @@ public final class HeaderFilter {
     }
 
     /**
-     * Returns the digest by which the cluster compares selectors: the first 128 bits of the SHA-256 of the text's UTF-16 code units.
+     * Returns the digest by which the cluster compares selectors: the first 128 bits of the SHA-256 of the text's
+     * UTF-16 code units.
      *
      * @return the digest; empty if this filter is not a selector
      */
@@ -146,8 +150,8 @@ public final class HeaderFilter {
      * @param header the name of the header; not empty
      * @param values its allowed values; at least one
      * @return the changed filter
-     * @throws ConfigurationException if the filter is a selector, would name more than {@value OfferOptions#MAX_HEADERS} headers, or be longer than
-     *     {@value #MAX_LENGTH} characters
+     * @throws ConfigurationException if the filter is a selector, would name more than
+     *     {@value OfferOptions#MAX_HEADERS} headers, or be longer than {@value #MAX_LENGTH} characters
      */
     public HeaderFilter with(String header, String... values) {
         if (selector != null) {

@@ -44,9 +44,9 @@ public interface HeldLock extends AutoCloseable {
     /**
      * Adds a callback that runs once, on its own thread, when the lock is lost: its lease was not renewed in time, an
      * operator has broken it, the node is closing, or the bundle that acquired it has stopped. It runs immediately if
-     * the lock is already lost, and never after {@link #close}. A lost lock is free once it is closed, or when its lease
-     * expires. A callback that throws an {@link OutOfMemoryError} is called again once the heap has room, up to three times
-     * in all.
+     * the lock is already lost, and never after {@link #close}. A lost lock is free once it is closed, or when its
+     * lease expires. A callback that throws an {@link OutOfMemoryError} is called again once the heap has room, up to
+     * three times in all.
      *
      * @param callback stops the work that the lock protects
      */

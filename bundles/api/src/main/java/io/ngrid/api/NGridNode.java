@@ -14,7 +14,7 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface NGridNode extends AutoCloseable {
-    /** The maximum number of parts in one call of {@code atomically}. Below feature level 10, it is 1,000. */
+    /** The maximum number of parts in one call of {@code atomically}. */
     int MAX_PARTS = 10_000;
 
     /**
@@ -79,7 +79,7 @@ public interface NGridNode extends AutoCloseable {
     List<NodeId> members();
 
     /**
-     * Returns the queues that are known to this node.
+     * Returns the queues that are known to this node, except temporary ones.
      *
      * @return the settings of each queue, sorted by name
      */
@@ -113,8 +113,8 @@ public interface NGridNode extends AutoCloseable {
      *
      * <p>This method does not wait for the cluster. The methods of the handle do, and throw
      * {@link ConfigurationException} if the queue exists with a different codec or different classes. A different
-     * capacity or full policy only logs a warning, and the queue keeps its existing values; use {@link #changeQueue} to
-     * change them.
+     * capacity, full policy or delivery setting only logs a warning, and the queue keeps its existing values; use
+     * {@link #changeQueue} to change them.
      *
      * @param settings the settings; their codec name takes precedence over {@code codec.name()}
      * @param codec the codec for the elements
@@ -169,9 +169,9 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Changes the settings of a queue. The capacity and the full policy can be changed at any time, the codec and the
-     * classes only while the queue is empty. A class list can always be set for the first time or extended. An empty
-     * class list keeps the recorded one.
+     * Replaces all settings of a queue, so derive them from {@link #queueSettings}. The capacity and the full policy
+     * can be changed at any time, the codec and the classes only while the queue is empty. A class list can always be
+     * set for the first time or extended. An empty class list keeps the recorded one.
      *
      * @param settings the new settings
      * @throws ConfigurationException if the elements in the queue prevent the change; nothing is changed
@@ -259,7 +259,8 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Returns a handle for a topic, which is created with the given settings if it does not exist; see {@link #queue(QueueSettings, Codec)}.
+     * Returns a handle for a topic, which is created with the given settings if it does not exist; see
+     * {@link #queue(QueueSettings, Codec)}.
      *
      * @param settings the settings
      * @param codec the codec for the elements
@@ -283,8 +284,8 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Changes the settings of a topic. Classes can always be appended, also to those of its subscriptions. Any other change of the codec or
-     * the classes requires that it has no subscriptions.
+     * Changes the settings of a topic. Classes can always be appended, also to those of its subscriptions. Any other
+     * change of the codec or the classes requires that it has no subscriptions.
      *
      * @param settings the new settings
      * @throws ConfigurationException if its subscriptions prevent the change; nothing is changed
@@ -296,12 +297,13 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Deletes a topic and its temporary subscriptions. Applications and configuration files that still refer to it get a
-     * {@link ConfigurationException} until it is recreated with {@link #createTopic}.
+     * Deletes a topic and its temporary subscriptions. Applications and configuration files that still refer to it get
+     * a {@link ConfigurationException} until it is recreated with {@link #createTopic}.
      *
      * @param name the name of the topic
      * @param force whether to delete its durable subscriptions too, whose elements are then lost
-     * @throws NotExecutedException if the topic does not exist, or has durable subscriptions and {@code force} is {@code false}
+     * @throws NotExecutedException if the topic does not exist, or has durable subscriptions and {@code force} is
+     *     {@code false}
      * @since 1.5
      */
     default void deleteTopic(String name, boolean force) {
@@ -311,7 +313,8 @@ public interface NGridNode extends AutoCloseable {
     /**
      * Returns the settings of one queue, as far as this node knows. Does not block.
      *
-     * @param name the name of a queue, which may be temporary, or the {@linkplain Names#ofTopic qualified name} of a topic
+     * @param name the name of a queue, which may be temporary, or the {@linkplain Names#ofTopic qualified name} of a
+     *     topic
      * @return the settings; empty if this node does not know the queue
      * @since 1.5
      */
@@ -320,8 +323,8 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Blocks until this node has applied every write that was acknowledged before the call. Methods that answer locally, such as
-     * {@link #queueSettings}, then reflect those writes.
+     * Blocks until this node has applied every write that was acknowledged before the call. Methods that answer
+     * locally, such as {@link #queueSettings}, then reflect those writes.
      *
      * @throws OverloadedException if this node does not catch up within {@code operation.timeout}
      * @throws NotExecutedException if the cluster is unavailable
@@ -372,7 +375,8 @@ public interface NGridNode extends AutoCloseable {
      * this way processes each element exactly once, even if a process or node fails:
      *
      * <pre>{@code
-     * AtomicResult result = node.atomically(order.acking(), invoices.offering(invoice), totals.putting(customer, total));
+     * AtomicResult result =
+     *         node.atomically(order.acking(), invoices.offering(invoice), totals.putting(customer, total));
      * }</pre>
      *
      * <p>Conditions and queue capacity are evaluated against the state before the operation, plus the capacity that its
@@ -402,8 +406,9 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * The asynchronous form of {@link #atomically(List)}. It uses no thread while it waits, and the operations that one thread starts are
-     * applied in that order. Like {@link DistributedQueue#offerAsync(Object)}, it blocks only while the node has too many calls in progress.
+     * The asynchronous form of {@link #atomically(List)}. It uses no thread while it waits, and the operations that one
+     * thread starts are applied in that order. Like {@link DistributedQueue#offerAsync(Object)}, it blocks only while
+     * the node has too many calls in progress.
      *
      * @param parts the parts
      * @return a future of the result, or of the exception that {@code atomically} would throw
@@ -493,7 +498,8 @@ public interface NGridNode extends AutoCloseable {
      *
      * @param name the name of the singleton and of its lock
      * @param lease how long the other instances wait after this one has died, from one second to one hour
-     * @param shutdownGrace how long {@link ClusterSingleton#stop} may run before it is interrupted, from zero to one hour
+     * @param shutdownGrace how long {@link ClusterSingleton#stop} may run before it is interrupted, from zero to one
+     *     hour
      * @param singleton the instance
      * @return the registration; close it to withdraw the instance
      * @throws ConfigurationException if the name is invalid

@@ -37,7 +37,8 @@ public final class Names {
     }
 
     /**
-     * Validates the name of a queue, which may also be that of a {@link TemporaryQueue} or the {@linkplain #ofTopic qualified name} of a topic.
+     * Validates the name of a queue, which may also be that of a {@link TemporaryQueue} or the
+     * {@linkplain #ofTopic qualified name} of a topic.
      *
      * @param name the name to validate
      * @return {@code name}
@@ -50,8 +51,8 @@ public final class Names {
     }
 
     /**
-     * Returns the qualified name of a topic, {@code topic:NAME}. It stands for the topic wherever a queue can be named as the target of an
-     * offer, such as in an {@link AtomicPart}.
+     * Returns the qualified name of a topic, {@code topic:NAME}. It stands for the topic wherever a queue can be named
+     * as the target of an offer, such as in an {@link AtomicPart}.
      *
      * @param topic the name of the topic
      * @return the qualified name

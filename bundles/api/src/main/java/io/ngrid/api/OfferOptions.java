@@ -11,7 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of an {@linkplain DistributedQueue#offer(Object, OfferOptions) offer}. Immutable; start from {@link #NONE}:
+ * The options of an {@linkplain DistributedQueue#offer(Object, OfferOptions) offer}. Immutable; start from
+ * {@link #NONE}:
  *
  * <pre>{@code
  * queue.offer(order, OfferOptions.NONE.withDeduplicationKey(order.id()).withOrderingKey(order.account()));
@@ -111,7 +112,8 @@ public final class OfferOptions {
     }
 
     /**
-     * Adds or replaces a header. An element can have {@value #MAX_HEADERS} headers with {@value #MAX_HEADER_LENGTH} characters in total.
+     * Adds or replaces a header. An element can have {@value #MAX_HEADERS} headers with {@value #MAX_HEADER_LENGTH}
+     * characters in total.
      *
      * @param name the name; not empty
      * @param value the value
@@ -148,8 +150,8 @@ public final class OfferOptions {
     }
 
     /**
-     * Delivers the element before all ready elements with a lower priority. It never overtakes an element with its ordering key, and a strict
-     * queue ignores priorities.
+     * Delivers the element before all ready elements with a lower priority. It never overtakes an element with its
+     * ordering key, and a strict queue ignores priorities.
      *
      * @param value 0 to {@value #MAX_PRIORITY}
      * @return the changed options
@@ -163,8 +165,8 @@ public final class OfferOptions {
     }
 
     /**
-     * Lets the element expire after a time that runs from the offer, also during a delay. If the queue has an {@code element.ttl}, the shorter
-     * one applies.
+     * Lets the element expire after a time that runs from the offer, also during a delay. If the queue has an
+     * {@code element.ttl}, the shorter one applies.
      *
      * @param time 1 ms to 3,660 days; must be longer than the delay
      * @return the changed options
@@ -179,12 +181,14 @@ public final class OfferOptions {
     }
 
     /**
-     * Stores opaque bytes with the element, such as the parts of a message that are not its body. They and their headers are exempt from the
-     * limits of {@link #withHeader}, but count toward the size of the element. Replaces an earlier attachment and its headers.
+     * Stores opaque bytes with the element, such as the parts of a message that are not its body. They and their
+     * headers are exempt from the limits of {@link #withHeader}, but count toward the size of the element. Replaces an
+     * earlier attachment and its headers.
      *
      * @param attachment the bytes, which are copied; may be empty
-     * @param described headers that describe the attachment. Consumers and filters see them like other headers; {@link #withHeader} takes
-     *     precedence for the same name. An offer fails if a name or value exceeds 64 KiB in UTF-8
+     * @param described headers that describe the attachment. Consumers and filters see them like other headers;
+     *     {@link #withHeader} takes precedence for the same name. An offer fails if a name or value exceeds 64 KiB in
+     *     UTF-8
      * @return the changed options
      * @throws IllegalArgumentException if a name is empty, or a name or value contains an unpaired surrogate
      * @since 1.5
@@ -200,8 +204,9 @@ public final class OfferOptions {
     }
 
     /**
-     * Lets an {@linkplain NGridNode#atomically atomic operation} leave this offer out if it is a duplicate, also of an earlier part, and apply
-     * the other parts. Without this option, a duplicate fails the whole operation. It has no effect on other offers, and is not stored.
+     * Lets an {@linkplain NGridNode#atomically atomic operation} leave this offer out if it is a duplicate, also of an
+     * earlier part, and apply the other parts. Without this option, a duplicate fails the whole operation. It has no
+     * effect on other offers, and is not stored.
      *
      * @return the changed options
      * @since 1.5
@@ -211,9 +216,10 @@ public final class OfferOptions {
     }
 
     /**
-     * Keeps a publication out of the subscriptions whose filter is one of these {@linkplain HeaderFilter#selector(String) selectors}. All
-     * subscriptions with other selectors get it, so a publisher that does not know a subscription yet never withholds an element from it. The
-     * option replaces earlier selectors, has no effect on an offer to a queue, and is not stored.
+     * Keeps a publication out of the subscriptions whose filter is one of these
+     * {@linkplain HeaderFilter#selector(String) selectors}. All subscriptions with other selectors get it, so a
+     * publisher that does not know a subscription yet never withholds an element from it. The option replaces earlier
+     * selectors, has no effect on an offer to a queue, and is not stored.
      *
      * @param selectors the exact texts of the selectors that the publication does not match
      * @return the changed options

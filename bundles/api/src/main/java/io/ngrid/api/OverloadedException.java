@@ -3,8 +3,8 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when an operation was not executed because the node stayed at its limit of pending operations until the call
- * timed out.
+ * Thrown when an operation was not executed because a limit on load was reached, such as the number of pending calls,
+ * blocked callbacks, idempotent producers or held locks.
  */
 public class OverloadedException extends NotExecutedException {
     private static final long serialVersionUID = 1L;

@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * log.
  *
  * <p>Every method blocks for up to {@code operation.timeout} per request to the leader, and can throw the exceptions
- * of a {@link DistributedQueue} call. Until all nodes support these operations (feature level 7), {@link #isPaused}
+ * of a {@link DistributedQueue} call. Until all nodes support these operations, {@link #isPaused}
  * returns false and the other methods throw {@link NotExecutedException}.
  *
  * <p>On the handle of a dead-letter queue, states describe delivery from that queue: a dead letter is
@@ -39,7 +39,8 @@ public interface QueueAdmin<E> {
     ElementPage<E> list(ElementState state, long fromSequence, int max);
 
     /**
-     * Lists the delayed elements that are {@linkplain QueueElement#isBlocked blocked} by an ordering key, like {@link #list}.
+     * Lists the delayed elements that are {@linkplain QueueElement#isBlocked blocked} by an ordering key, like
+     * {@link #list}.
      *
      * @param fromSequence the lowest sequence to return
      * @param max the maximum number of elements, from 1 to {@link #MAX_PAGE}
@@ -51,7 +52,8 @@ public interface QueueAdmin<E> {
     }
 
     /**
-     * Lists the delayed elements that wait only for the end of a delay, which an offer or a retry has set, like {@link #list}.
+     * Lists the delayed elements that wait only for the end of a delay, which an offer or a retry has set, like
+     * {@link #list}.
      *
      * @param fromSequence the lowest sequence to return
      * @param max the maximum number of elements, from 1 to {@link #MAX_PAGE}
@@ -103,8 +105,8 @@ public interface QueueAdmin<E> {
      * no attempts, and its TTL starts again. A move never displaces another element, whatever the target's
      * {@link FullPolicy}.
      *
-     * <p>The move ends any delay. An element in flight is removed as by {@link #delete}, so both its consumer and a consumer of the target may
-     * handle it.
+     * <p>The move ends any delay. An element in flight is removed as by {@link #delete}, so both its consumer and a
+     * consumer of the target may handle it.
      *
      * @param sequence the sequence of the element
      * @param targetQueue the name of an existing queue, which may be this one. It must have the same codec. Its class

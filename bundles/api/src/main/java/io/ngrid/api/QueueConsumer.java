@@ -5,8 +5,8 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Delivers the elements of a queue to a {@link QueueListener} until it is closed. While the cluster is unavailable, the
- * consumer retries automatically and logs the outage once. The consumer of a {@link TemporaryQueue} closes itself when that
- * queue no longer exists.
+ * consumer retries automatically and logs the outage once. The consumer of a {@link TemporaryQueue} closes itself when
+ * that queue no longer exists.
  *
  * @since 1.1
  */
@@ -40,12 +40,12 @@ public interface QueueConsumer extends AutoCloseable {
 
     /**
      * Stops this consumer. The listener is not called again, and prefetched elements are released immediately. A call
-     * in progress has {@link ConsumerSettings#shutdownGrace} to finish. After that it is interrupted, and its element returns to the queue when
-     * the call returns or the lease expires. Only an expired lease counts as an attempt.
+     * in progress has {@link ConsumerSettings#shutdownGrace} to finish. After that it is interrupted, and its element
+     * returns to the queue when the call returns or the lease expires. Only an expired lease counts as an attempt.
      *
-     * <p>This method returns within about two seconds after that period, even if the cluster or the listener does not respond. A
-     * concurrent call waits for the first one. A listener may close its own consumer; its current element is then
-     * settled as usual.
+     * <p>This method returns within about two seconds after that period, even if the cluster or the listener does not
+     * respond. A concurrent call waits for the first one. A listener may close its own consumer; its current element is
+     * then settled as usual.
      */
     @Override
     void close();

@@ -46,7 +46,8 @@ public interface QueueElement<E> {
     /**
      * Returns the remaining delay or lease.
      *
-     * @return the remaining time; empty in the states {@link ElementState#READY} and {@link ElementState#DEAD}, and while it is {@linkplain #isBlocked blocked}
+     * @return the remaining time; empty in the states {@link ElementState#READY} and {@link ElementState#DEAD}, and
+     *     while it is {@linkplain #isBlocked blocked}
      */
     Optional<Duration> remaining();
 
@@ -120,7 +121,8 @@ public interface QueueElement<E> {
     }
 
     /**
-     * Returns the {@linkplain OfferOptions#withAttachment attachment} with which the element was offered. Its headers are part of {@link #headers}.
+     * Returns the {@linkplain OfferOptions#withAttachment attachment} with which the element was offered. Its headers
+     * are part of {@link #headers}.
      *
      * @return a copy of the bytes, if any
      * @since 1.5
@@ -130,10 +132,11 @@ public interface QueueElement<E> {
     }
 
     /**
-     * Returns why the element's last delivery failed: the reason of a {@linkplain Delivery#nack(Duration, String) nack}, or the expiry of a
-     * lease. A nack without a reason leaves it unchanged, and a redrive removes it.
+     * Returns why the element's last delivery failed: the reason of a
+     * {@linkplain Delivery#nack(Duration, String) nack}, or the expiry of a lease. A nack without a reason leaves it
+     * unchanged, and a redrive removes it.
      *
-     * @return the error; empty if none is recorded, for a dead letter, which has a {@link #reason}, and below feature level 10
+     * @return the error; empty if none is recorded, and for a dead letter, which has a {@link #reason}
      * @since 1.5
      */
     default Optional<String> lastError() {
@@ -153,7 +156,7 @@ public interface QueueElement<E> {
     /**
      * Returns the element that blocks this one: the first of its ordering key.
      *
-     * @return its sequence; empty unless this one {@linkplain #isBlocked is blocked}, and below feature level 10
+     * @return its sequence; empty unless this one {@linkplain #isBlocked is blocked}
      * @since 1.5
      */
     default OptionalLong blockedBy() {

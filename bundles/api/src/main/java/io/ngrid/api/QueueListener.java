@@ -6,10 +6,11 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Processes the elements of a queue, sequentially or concurrently.
  *
  * <p>If the listener returns normally, the element is acknowledged and removed from the queue. If it throws anything,
- * the element is redelivered with exponential backoff, starting at one second and doubling up to five minutes. After
- * {@code max.deliveries} attempts the element becomes a dead letter. The attempt does not count if the exception is or
- * wraps a {@link StorageFullException}, {@link OverloadedException} or {@link NoQuorumException}, or comes from
- * {@code add} on a full queue: the element is then redelivered, with a short backoff, until NGrid accepts the call.
+ * the element is redelivered with exponential backoff, starting at {@link ConsumerSettings#retryDelay} and doubling up
+ * to {@link ConsumerSettings#retryDelayMax}. After {@code max.deliveries} attempts the element becomes a dead letter.
+ * The attempt does not count if the exception is or wraps a {@link StorageFullException}, {@link OverloadedException}
+ * or {@link NoQuorumException}, or comes from {@code add} on a full queue: the element is then redelivered, with a
+ * short backoff, until NGrid accepts the call.
  *
  * <p>Delivery is at least once: an element is also redelivered if the process crashes or the lease expires before the
  * listener returns. Processing must therefore either be idempotent or commit its results atomically with the
@@ -20,9 +21,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * {@link Delivery#current} if necessary.
  *
  * <p>In OSGi, a service of this type with the property {@code ngrid.queue} receives the elements of that queue for as
- * long as it is registered. With {@code ngrid.topic} instead, it receives the publications of that topic: through a durable
- * subscription that all containers share if it also has {@code ngrid.subscription}, and otherwise through a temporary
- * subscription for this instance alone. In other cases, use {@link QueueConsumer#start}.
+ * long as it is registered. With {@code ngrid.topic} instead, it receives the publications of that topic: through a
+ * durable subscription that all containers share if it also has {@code ngrid.subscription}, and otherwise through a
+ * temporary subscription for this instance alone. In other cases, use {@link QueueConsumer#start}.
  *
  * @param <E> the type of the elements
  * @since 1.1
@@ -59,9 +60,9 @@ public interface QueueListener<E> {
     }
 
     /**
-     * Called if this listener is an OSGi service with a temporary subscription, and may have missed publications since it was registered:
-     * some were dropped, or the subscription had to be created later or again. Later publications still arrive, so a listener that keeps a
-     * cache should reload it now.
+     * Called if this listener is an OSGi service with a temporary subscription, and may have missed publications since
+     * it was registered: some were dropped, or the subscription had to be created later or again. Later publications
+     * still arrive, so a listener that keeps a cache should reload it now.
      *
      * <p>It runs on its own thread, concurrently with {@link #onElement}. One call can stand for many publications.
      *

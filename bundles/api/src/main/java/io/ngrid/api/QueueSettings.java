@@ -7,9 +7,10 @@ import java.util.List;
  * proposes them, and they then apply on all nodes.
  *
  * @param name the name of the queue; see {@link Names}
- * @param codec the name of the codec: {@code bytes}, {@code string}, {@code kryo} or that of a custom codec
+ * @param codec the name of the codec: {@code bytes}, {@code string}, {@code kryo}, {@code json}, {@code ngrid.amqp} or
+ *     that of a custom codec
  * @param classes the names of the classes registered with the {@code kryo} codec; classes are identified by position,
- *     so new classes may only be appended
+ *     so new classes may only be appended. For {@code json}, the first is the element type
  * @param capacity the maximum number of elements, at least 1, or {@link Long#MAX_VALUE} for an unbounded queue
  * @param fullPolicy what happens to an offer when the queue is full
  * @param deliveries the delivery settings

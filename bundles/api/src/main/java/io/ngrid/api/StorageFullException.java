@@ -3,7 +3,8 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when an operation was not executed because the disk is full or a configured storage limit has been reached.
+ * Thrown when an operation was not executed because a disk is full, a queue has used its share of memory or disk space,
+ * or another storage limit has been reached.
  */
 public class StorageFullException extends NotExecutedException {
     private static final long serialVersionUID = 1L;

@@ -1,7 +1,8 @@
 package io.ngrid.api;
 
 /**
- * Thrown when a publication reached no subscription, because one of them is at its capacity. The message names that subscription.
+ * Thrown when a publication reached no subscription, because one of them is at its capacity. The message names that
+ * subscription.
  *
  * @since 1.5
  */

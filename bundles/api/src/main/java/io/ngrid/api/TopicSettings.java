@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the topic; see {@link Names}. A queue or map may have the same name
  * @param codec the name of the codec
  * @param classes the names of the classes that are registered with the codec; new classes may only be appended
- * @param dedupWindow how long deduplication keys are remembered, 1 second to 366 days; {@link DeliverySettings#DEFAULT_DEDUP_WINDOW} if null
+ * @param dedupWindow how long deduplication keys are remembered, 1 second to 366 days;
+ *     {@link DeliverySettings#DEFAULT_DEDUP_WINDOW} if null
  * @since 1.5
  */
 public record TopicSettings(

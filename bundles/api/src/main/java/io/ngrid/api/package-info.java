@@ -1,5 +1,5 @@
 /**
- * The public API of NGrid: durable, replicated queues and maps, with their codecs and exceptions.
+ * The public API of NGrid: durable, replicated queues, topics, maps and locks, with their codecs and exceptions.
  *
  * <p>Start with {@link io.ngrid.api.NGridNode}, which provides {@link io.ngrid.api.DistributedQueue}s and
  * {@link io.ngrid.api.DistributedMap}s. {@link io.ngrid.api.Codecs} has the built-in codecs, and

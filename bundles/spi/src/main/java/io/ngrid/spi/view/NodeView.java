@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The administrative interface of a running node, used by JMX and the shell. Registered as an OSGi service alongside
- * the {@link NGridNode}.
+ * The administrative interface of a running node, used by the shell, JMX and the HTTP API. Registered as an OSGi
+ * service alongside the {@link NGridNode}.
  *
  * <p>Operations that change the leader, the feature level, the members or the quorum can be called on any node, which
  * forwards them to the leader. They throw {@link IllegalStateException} if there is no leader, or if its reply is lost.
@@ -137,8 +137,8 @@ public interface NodeView {
     List<HeldElement> held(String queue);
 
     /**
-     * Writes a point-in-time backup of all queues and maps while the cluster is running. It contains every write
-     * acknowledged before the call, and a gap-free prefix of each producer's elements. Works on any node.
+     * Writes a point-in-time backup of all queues, topics and maps while the cluster is running. It contains every
+     * write acknowledged before the call, and a gap-free prefix of each producer's elements. Works on any node.
      *
      * @param directory the target directory; must not exist, but its parent must
      * @param progress receives periodic progress messages on the calling thread
@@ -189,7 +189,8 @@ public interface NodeView {
     NGridNode node();
 
     /**
-     * The node for the management service, which audits its own changes. Calls on it are neither audited nor counted as consumers.
+     * The node for the management service, which audits its own changes. Calls on it are neither audited nor counted as
+     * consumers.
      *
      * @return the node
      */
@@ -286,8 +287,8 @@ public interface NodeView {
     }
 
     /**
-     * Breaks a lock: the cluster refuses its renewals, so that it is free when its lease ends, or when its holder closes
-     * it. Breaking it again has no effect.
+     * Breaks a lock: the cluster refuses its renewals, so that it is free when its lease ends, or when its holder
+     * closes it. Breaking it again has no effect.
      *
      * @param name the name of the lock or singleton
      * @param token the holder's token, or 0 for any holder
