@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The time to live that a write gives to a map entry.
  *
- * @param ttl the time to live of the entry, 1 second to 366 days; null for the map's default
+ * @param ttl the time to live of the entry, positive and at most 366 days; null for the map's default
  * @param keepExisting whether an existing entry keeps its expiry, or lack of one; the TTL then applies only to a new
  *     entry
  * @since 1.4

@@ -20,7 +20,8 @@ package io.ngrid.spi;
  *   <tr><td>7</td><td>operations on single elements; pausing</td></tr>
  *   <tr><td>8</td><td>offer options, conditional writes with a TTL, locks</td></tr>
  *   <tr><td>9</td><td>queue segments that share element bodies with the log</td></tr>
- *   <tr><td>10</td><td>breaking a lock; blocked elements in drop-oldest and redrive; sequences that continue in a
+ *   <tr><td>10</td><td>topics, temporary queues, priorities and attachments; shared batches;
+ * breaking a lock; blocked elements in drop-oldest and redrive; sequences that continue in a
  * recreated queue; delays and TTLs that run through a leadership transfer; the memory budget; last errors; actions on all matches of a
  * search</td></tr>
  * </table>
