@@ -23,7 +23,6 @@
     <module>bundles</module>
     <module>bundles/ngrid</module>
     <module>bundles/examples/greeter</module>
-    <module>bundles/examples/worker</module>
     <module>features</module>
     <module>karaf-assembly</module>
     <module>itests</module>
@@ -590,6 +589,21 @@
 
   <profiles>
     <profile>
+      <!-- These projects have no parent, so the demo could not skip their tests. -->
+      <id>tutorials</id>
+      <activation>
+        <property>
+          <name>!demo</name>
+        </property>
+      </activation>
+      <modules>
+        <module>bundles/examples/first-queue</module>
+        <module>bundles/examples/retries</module>
+        <module>bundles/examples/template</module>
+        <module>bundles/examples/exactly-once</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Adds the slow tests and Error Prone's warnings. .ci/run uses it. -->
       <id>ci</id>
       <properties>
@@ -743,6 +757,16 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <java>
+                <includes>
+                  <include>src/main/java/**/*.java</include>
+                  <include>src/test/java/**/*.java</include>
+                  <!-- The root module formats the examples that have no parent. -->
+                  <include>bundles/examples/*/src/*/java/com/example/**/*.java</include>
+                </includes>
+              </java>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -1,0 +1,3 @@
+package com.example.orders;
+
+public record Order(long id, String item, int quantity) {}
