@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code .ci/set-version} on a copy of the files that it edits. */
 class SetVersionTest {
     private static final String SCRIPT = ".ci/set-version";
-    private static final List<Path> FILES = Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/[^/]+\\.md");
+    private static final List<Path> FILES = Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md");
     private static final String CURRENT = Manual.matches(
                     Pattern.compile("(?m)^  <version>(.*)</version>"), Manual.read("pom.xml"))
             .get(0)
@@ -43,12 +43,15 @@ class SetVersionTest {
             assertThat(copyOf(file))
                     .content()
                     .doesNotContainPattern("(?s)<parent>(?:(?!</parent>).)*" + old)
+                    .doesNotContainPattern("ngrid-bom</artifactId>\\s*<version>" + old)
                     .doesNotContainPattern("ngrid[a-z-]*[-/]" + old);
         }
         assertThat(copy.resolve("pom.xml")).content().contains("\n  <version>91.2.3</version>");
         assertThat(copy.resolve("docs/user-guide.md")).content().contains("<version>91.2.3</version>");
         assertThat(copy.resolve("docs/nqueue.md")).content().contains("<version>91.2.3</version>");
         assertThat(copy.resolve("docs/upgrading.md")).content().contains("### Upgrading from before 1.5.0");
+        assertThat(copy.resolve("docs/tutorials/cluster.md")).content().contains("ngrid-karaf-91.2.3.tar.gz");
+        assertThat(copy.resolve("bundles/examples/template/pom.xml")).content().contains("<version>91.2.3</version>");
     }
 
     @Test
