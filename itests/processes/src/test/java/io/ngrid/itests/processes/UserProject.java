@@ -31,12 +31,8 @@ final class UserProject {
                 Path.of("../../mvnw").toRealPath().toString(),
                 "--batch-mode",
                 "--strict-checksums",
-                "-Dngrid.repository=" + REPOSITORY,
-                // The test needs no network and does not modify the user's repository.
-                "--offline",
-                "-Daether.offline.protocols=file",
-                "-Dmaven.repo.local=" + directory.resolve("repository"),
-                "-Dmaven.repo.local.tail=" + System.getProperty("org.ops4j.pax.url.mvn.localRepository")));
+                "-Dngrid.repository=" + REPOSITORY));
+        command.addAll(isolation(directory));
         command.addAll(List.of(arguments));
         ProcessBuilder maven = new ProcessBuilder(command).directory(project.toFile());
         maven.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
@@ -44,5 +40,14 @@ final class UserProject {
         maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         assertThat(KarafNodes.run(maven)).contains("BUILD SUCCESS").doesNotContain("WARNING");
         return project;
+    }
+
+    /** Arguments with which Maven needs no network and does not modify the user's repository. */
+    static List<String> isolation(Path directory) {
+        return List.of(
+                "--offline",
+                "-Daether.offline.protocols=file",
+                "-Dmaven.repo.local=" + directory.resolve("repository"),
+                "-Dmaven.repo.local.tail=" + System.getProperty("org.ops4j.pax.url.mvn.localRepository"));
     }
 }
