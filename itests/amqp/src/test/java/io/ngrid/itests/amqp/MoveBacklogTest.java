@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program of docs/activemq.md moves messages that the brokers' own clients sent. It is killed before each of its two kinds of commit. */
-@Tag("slow")
+@Tag("full")
 class MoveBacklogTest {
     private static final int MESSAGES = 450;
     private static final int BATCH = 100;

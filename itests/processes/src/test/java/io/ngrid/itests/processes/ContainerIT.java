@@ -53,6 +53,7 @@ class ContainerIT {
     final ReadOnlyInstallation installation = new ReadOnlyInstallation();
 
     @Test
+    @Tag("full")
     void statefulSetSurvivesTheReplacementOfItsLeader() throws Exception {
         int port = Ports.free(1)[0];
         List<Pod> pods = List.of(new Pod(0, port), new Pod(1, port), new Pod(2, port));
