@@ -37,7 +37,8 @@ public class Bank {
             OfferResult offer = payments.offer("10", OfferOptions.NONE.withDeduplicationKey("payment-1"));
             System.out.println("Offer: " + offer.status());
 
-            QueueListener<String> worker = mode.equals("atomic") ? new AtomicWorker(balances) : new NaiveWorker(balances);
+            QueueListener<String> worker =
+                    mode.equals("atomic") ? new AtomicWorker(balances) : new NaiveWorker(balances);
             DeliveryListener<String> crashing = delivery -> {
                 worker.onDelivery(delivery);
                 System.out.println("Booked " + delivery.element() + " in attempt " + delivery.attempt());
@@ -46,7 +47,8 @@ public class Bank {
                     Runtime.getRuntime().halt(0); // no cleanup, as with kill -9
                 }
             };
-            QueueConsumer consumer = payments.consume(ConsumerSettings.DEFAULT.withLease(Duration.ofSeconds(3)), crashing);
+            QueueConsumer consumer =
+                    payments.consume(ConsumerSettings.DEFAULT.withLease(Duration.ofSeconds(3)), crashing);
             while (payments.remainingCapacity() < 100) { // unlike size(), this counts leased elements
                 Thread.sleep(100);
             }

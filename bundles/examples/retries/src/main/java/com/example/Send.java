@@ -20,7 +20,8 @@ public class Send {
                 .dataDirectory(Path.of("data"))
                 .build();
         try (NGridNode node = NGridNodes.start(config)) {
-            QueueSettings settings = QueueSettings.of("mails", "string").with(DeliverySettings.UNSET.withMaxDeliveries(3));
+            QueueSettings settings =
+                    QueueSettings.of("mails", "string").with(DeliverySettings.UNSET.withMaxDeliveries(3));
             DistributedQueue<String> mails = node.queue(settings, Codecs.string());
             mails.addAll(List.of("ann@up.example", "bob", "eve@down.example"));
 

@@ -96,9 +96,16 @@ final class NodeMetrics {
     private static void resources(NodeSummary node, Families out) {
         out.gauge("lag_entries", "Log entries that this node is behind.", node.lagEntries());
         out.each(
-                        List.of(DiskHealth.FINE, DiskHealth.SLOW, DiskHealth.FULL, DiskHealth.FULL_OR_SLOW, DiskHealth.DAMAGED),
-// A node reports this about itself only when it lacks another resource than space.
-state -> state == DiskHealth.FULL_OR_SLOW ? Labels.of("state", "shortage") : label("state", state))
+                        List.of(
+                                DiskHealth.FINE,
+                                DiskHealth.SLOW,
+                                DiskHealth.FULL,
+                                DiskHealth.FULL_OR_SLOW,
+                                DiskHealth.DAMAGED),
+                        // A node reports this about itself only when it lacks another resource than space.
+                        state -> state == DiskHealth.FULL_OR_SLOW
+                                ? Labels.of("state", "shortage")
+                                : label("state", state))
                 .gauge("disk_state", "1 for the condition of this node's disk.", state -> state == node.disk() ? 1 : 0);
         if (node.diskFreeBytes() >= 0) {
             out.gauge("disk_free_bytes", "Usable space on the disk of the data directory.", node.diskFreeBytes());

@@ -364,8 +364,8 @@ class MetricsServletTest {
                 "ngrid_queue_consumers{queue=\"orders\"} 1.0",
                 "ngrid_map_entries{map=\"prices\"} 1.0",
                 "ngrid_disk_state{state=\"shortage\"} 0.0",
-"ngrid_is_leader 1.0");
-await().atMost(LONG).until(() -> get("/metrics").text().contains("ngrid_disk_free_bytes"));
+                "ngrid_is_leader 1.0");
+        await().atMost(LONG).until(() -> get("/metrics").text().contains("ngrid_disk_free_bytes"));
     }
 
     private NGridNode start(int index, int[] ports) {

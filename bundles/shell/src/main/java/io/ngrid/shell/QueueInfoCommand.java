@@ -1,9 +1,9 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.HeldElement;
 import io.ngrid.api.Names;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.HeldElement;
-import io.ngrid.spi.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
@@ -25,6 +24,7 @@ import io.ngrid.spi.settings.SettingException;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.ByteArrayOutputStream;

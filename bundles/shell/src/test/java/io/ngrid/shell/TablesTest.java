@@ -115,13 +115,13 @@ class TablesTest {
     /** The same node with other queues. */
     static NodeStatus status(List<NodeStatus.QueueView> queues) {
         return status(STATUS.peers(), queues);
-}
+    }
 
     private static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues) {
-return status(peers, queues, STATUS.featureLevel());
-}
+        return status(peers, queues, STATUS.featureLevel());
+    }
 
-static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues, int level) {
+    static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues, int level) {
         return new NodeStatus(
                 STATUS.node(),
                 STATUS.address(),
@@ -139,7 +139,8 @@ static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueV
                 STATUS.applied(),
                 STATUS.disk(),
                 STATUS.activity(),
-                level, peers,
+                level,
+                peers,
                 queues,
                 STATUS.maps(),
                 STATUS.downtimeMax(),

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+
 /** A disk in the heap. It keeps its files when it is closed, so that the next node can open them. */
 final class HeapDisk implements Disk {
     private static final long CAPACITY = 1L << 40;

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+
 /** A file of a {@link HeapDisk}. It omits pages of zeros, because a node preallocates hundreds of megabytes. */
 final class HeapFile implements DiskFile {
     static final int PAGE_BYTES = 16_384;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+
 /** A test's node from one start to the next stop. */
 final class Incarnation {
     /** A renewal must cover a whole step, and the longest lease is an hour. */

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+
 /** Runs a listener in a real worker until its queue is idle or empty. Used once. */
 final class ListenerRun<E> implements DeliveryListener<E> {
     /** Ends a run whose retries never would, long before its timeout. */
@@ -48,7 +49,12 @@ final class ListenerRun<E> implements DeliveryListener<E> {
     private Duration spent = Duration.ZERO;
 
     @SuppressWarnings("unchecked") // safe: a Delivery only produces elements
-    ListenerRun(Incarnation node, DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener, Duration timeout) {
+    ListenerRun(
+            Incarnation node,
+            DistributedQueue<E> queue,
+            ConsumerSettings settings,
+            QueueListener<? super E> listener,
+            Duration timeout) {
         this.node = node;
         this.queue = queue;
         // Handlers are still running at the end only if the run has failed.
@@ -63,8 +69,9 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         calls.incrementAndGet();
         try {
             if (deliveries.merge(delivery.sequence(), 1, Integer::sum) > MAX_DELIVERIES) {
-                throw error("has delivered element " + delivery.sequence() + " " + MAX_DELIVERIES
-                        + " times; either max.deliveries is 0, or the attempts do not count, as when the listener's target is full");
+                throw error(
+                        "has delivered element " + delivery.sequence() + " " + MAX_DELIVERIES
+                                + " times; either max.deliveries is 0, or the attempts do not count, as when the listener's target is full");
             }
             Thread.currentThread().setContextClassLoader(listener.getClass().getClassLoader());
             listener.onDelivery(delivery);
@@ -146,7 +153,8 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         spent = spent.plusNanos(Math.min(now - lastCheckNanos, MAX_GAP_NANOS));
         lastCheckNanos = now;
         if (spent.compareTo(timeout) > 0) {
-            throw error("still has work after " + timeout.toMillis() + " ms of real time; if the listener needs longer, call setRunTimeout");
+            throw error("still has work after " + timeout.toMillis()
+                    + " ms of real time; if the listener needs longer, call setRunTimeout");
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+
 /**
  * Log time that advances only on request. All delays, TTLs and leases are measured in log time, which the replication
  * core derives from its clock. Only that core gets this clock; the node's timeouts continue in real time.

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+
 /**
  * A JUnit 5 extension that gives each test its own {@link TestNode}, and closes it afterwards. Declare the node as a
  * parameter of the test, or of a {@code @BeforeEach} or {@code @AfterEach} method. Tests can run in parallel.
@@ -35,8 +36,9 @@ public final class NGridExtension implements ParameterResolver, AfterEachCallbac
     @Override
     public TestNode resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (context.getTestMethod().isEmpty()) {
-            throw new ParameterResolutionException("each test has its own TestNode, so declare it as a parameter of the test or of a"
-                    + " @BeforeEach method; to share one among tests, call TestNode.start() and close it yourself");
+            throw new ParameterResolutionException(
+                    "each test has its own TestNode, so declare it as a parameter of the test or of a"
+                            + " @BeforeEach method; to share one among tests, call TestNode.start() and close it yourself");
         }
         ExtensionContext.Store store = context.getStore(NAMESPACE);
         // The key keeps the invocations of a parameterized test from inheriting one node.

@@ -7,6 +7,7 @@ import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.transport.Transport;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+
 /** The transport of a node that is alone. It opens no port, so parallel tests cannot conflict. */
 final class NoPeers implements Transport {
     @Override

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+
 /** Opens a queue from its configuration file, with the parser that NGrid uses in Karaf. */
 final class QueueFiles {
     private QueueFiles() {}
@@ -27,19 +28,30 @@ final class QueueFiles {
             return node.queue(withCodec(settings, codec), codec); // a subscription has the codec of its topic
         }
         // The entry of a renamed class is "recorded name = current name".
-        List<String> recorded = settings.classes().stream().map(entry -> entry.replaceFirst("\\s*=.*", "")).toList();
-        List<String> current = settings.classes().stream().map(entry -> entry.replaceFirst(".*=\\s*", "")).toList();
+        List<String> recorded = settings.classes().stream()
+                .map(entry -> entry.replaceFirst("\\s*=.*", ""))
+                .toList();
+        List<String> current = settings.classes().stream()
+                .map(entry -> entry.replaceFirst(".*=\\s*", ""))
+                .toList();
         List<String> given = codec.registeredClassNames();
         if (!settings.codec().equals(codec.name()) || !(given.equals(current) || given.equals(recorded))) {
-            throw new ConfigurationException(file.source() + " specifies codec " + settings.codec() + " with the classes "
-                    + current + ", but the test uses " + codec.name() + " with " + given + "; correct one of them");
+            throw new ConfigurationException(
+                    file.source() + " specifies codec " + settings.codec() + " with the classes " + current
+                            + ", but the test uses " + codec.name() + " with " + given + "; correct one of them");
         }
         Codec<E> renamed = given.equals(recorded) ? codec : Codecs.withClassNames(codec, recorded);
         return node.queue(withCodec(settings, renamed), renamed);
     }
 
     private static QueueSettings withCodec(QueueSettings queue, Codec<?> codec) {
-        return new QueueSettings(queue.name(), codec.name(), codec.registeredClassNames(), queue.capacity(), queue.fullPolicy(), queue.deliveries());
+        return new QueueSettings(
+                queue.name(),
+                codec.name(),
+                codec.registeredClassNames(),
+                queue.capacity(),
+                queue.fullPolicy(),
+                queue.deliveries());
     }
 
     private static ConfigFile read(Path path) {

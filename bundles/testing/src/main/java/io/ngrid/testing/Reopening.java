@@ -15,10 +15,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /** Keeps a handle usable across restarts, like an OSGi service: it repeats the call that returned the handle. */
 final class Reopening implements InvocationHandler {
     private static final Set<Class<?>> HANDLES = Set.of(
-            DistributedQueue.class, DistributedTopic.class, DistributedMap.class, DistributedLock.class, QueueAdmin.class);
+            DistributedQueue.class,
+            DistributedTopic.class,
+            DistributedMap.class,
+            DistributedLock.class,
+            QueueAdmin.class);
 
     private interface Opener {
         Object open() throws Throwable;
@@ -48,7 +53,9 @@ final class Reopening implements InvocationHandler {
     }
 
     private static @Nullable Reopening of(@Nullable Object handle) {
-        return handle instanceof Proxy && Proxy.getInvocationHandler(handle) instanceof Reopening handler ? handler : null;
+        return handle instanceof Proxy && Proxy.getInvocationHandler(handle) instanceof Reopening handler
+                ? handler
+                : null;
     }
 
     private <T> T as(Class<T> type) {

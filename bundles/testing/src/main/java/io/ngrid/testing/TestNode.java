@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.function.Consumer;
+
 /**
  * A single-node cluster for tests. It runs the production log, storage format, state machine and workers, but keeps its
  * files in the heap and opens no port.
@@ -63,8 +64,9 @@ public final class TestNode implements AutoCloseable {
         configuration.accept(builder);
         NGridConfig config = builder.build();
         if (!config.peers().isEmpty() || config.replicationQuorum() > 1) {
-            throw new ConfigurationException("a test node is alone, so it allows no peers and no replication.quorum above 1;"
-                    + " for a cluster, start several nodes with NGridNodes.start");
+            throw new ConfigurationException(
+                    "a test node is alone, so it allows no peers and no replication.quorum above 1;"
+                            + " for a cluster, start several nodes with NGridNodes.start");
         }
         NodeOptions.check(config);
         return new TestNode(config);
@@ -130,7 +132,8 @@ public final class TestNode implements AutoCloseable {
      */
     public void advance(Duration duration) {
         if (duration.isNegative() || duration.compareTo(MAX_TIME.minusNanos(time.nanos())) > 0) {
-            throw new IllegalArgumentException("cannot advance by " + duration + ": time moves only forward, and by at most 100 years in total");
+            throw new IllegalArgumentException(
+                    "cannot advance by " + duration + ": time moves only forward, and by at most 100 years in total");
         }
         open().advance(duration.toNanos());
     }
@@ -159,7 +162,8 @@ public final class TestNode implements AutoCloseable {
      * @throws AssertionError if the listener throws one, if an element needs more than 1,000 deliveries, or after the
      *     {@linkplain #setRunTimeout timeout}
      */
-    public <E> void runUntilIdle(DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
+    public <E> void runUntilIdle(
+            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
         run(queue, settings, listener).untilIdle();
     }
 
@@ -176,7 +180,8 @@ public final class TestNode implements AutoCloseable {
      * @throws AssertionError in the cases of {@link #runUntilIdle(DistributedQueue, ConsumerSettings, QueueListener)}, and if
      *     the queue is paused with elements in it
      */
-    public <E> Duration runUntilEmpty(DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
+    public <E> Duration runUntilEmpty(
+            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
         long start = time.nanos();
         run(queue, settings, listener).untilEmpty(this::advance);
         return Duration.ofNanos(time.nanos() - start);
@@ -190,16 +195,19 @@ public final class TestNode implements AutoCloseable {
         runTimeout = timeout;
     }
 
-    private <E> ListenerRun<E> run(DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
+    private <E> ListenerRun<E> run(
+            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
         if (Reopening.isFromAnotherNode(queue, node)) {
-            throw new IllegalArgumentException("queue " + queue.name() + " belongs to another test node; open it on this one");
+            throw new IllegalArgumentException(
+                    "queue " + queue.name() + " belongs to another test node; open it on this one");
         }
         return new ListenerRun<>(open(), queue, settings, listener, runTimeout);
     }
 
     private static void requireOutsideListener(String method) {
         if (Delivery.current().isPresent()) { // an exception would only count as a failed attempt
-            throw new AssertionError("a listener cannot call " + method + "; to simulate a crash, receive the element in the test, and restart without settling it");
+            throw new AssertionError("a listener cannot call " + method
+                    + "; to simulate a crash, receive the element in the test, and restart without settling it");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ngrid.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.NqueueStorageFactory;
@@ -10,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class HeapFileTest {
     private static final int RANGE = 3 * HeapFile.PAGE_BYTES;
 

@@ -1,5 +1,9 @@
 package io.ngrid.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
@@ -13,9 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
+
 @ExtendWith(NGridExtension.class)
 class ListenerRunTest {
     private final List<String> seen = new CopyOnWriteArrayList<>();
@@ -92,12 +94,16 @@ class ListenerRunTest {
     @Test
     void assertionInTheListenerFailsTheTest() {
         AssertionError error = new AssertionError("wrong order");
-        assertThatThrownBy(() -> grid.runUntilEmpty(queue, order -> { throw error; })).isSameAs(error);
+        assertThatThrownBy(() -> grid.runUntilEmpty(queue, order -> {
+                    throw error;
+                }))
+                .isSameAs(error);
     }
 
     @Test
     void listenerCannotRestart() {
-        assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> grid.restart())).hasMessageContaining("cannot call restart");
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> grid.restart()))
+                .hasMessageContaining("cannot call restart");
     }
 
     @Test
@@ -113,7 +119,8 @@ class ListenerRunTest {
     @Test
     void endlessWorkTimesOut() {
         grid.setRunTimeout(Duration.ofMillis(100));
-        assertThatThrownBy(() -> grid.runUntilIdle(queue, queue::add)).hasMessageContaining("still has work after 100 ms");
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, queue::add))
+                .hasMessageContaining("still has work after 100 ms");
     }
 
     @Test

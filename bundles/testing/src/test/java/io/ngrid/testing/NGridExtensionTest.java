@@ -1,5 +1,8 @@
 package io.ngrid.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
 import io.ngrid.api.Codecs;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,9 +12,6 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
-
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
@@ -50,7 +50,10 @@ class NGridExtensionTest {
 
     @Test
     void eachTestHasANodeThatIsClosedAfterwards() {
-        assertThat(run(Parallel.class).failed().list()).singleElement().asString().contains("planted");
+        assertThat(run(Parallel.class).failed().list())
+                .singleElement()
+                .asString()
+                .contains("planted");
         assertThat(NODES).hasSize(5).noneMatch(grid -> grid.node().canServe());
     }
 

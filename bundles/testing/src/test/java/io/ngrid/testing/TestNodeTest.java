@@ -1,5 +1,9 @@
 package io.ngrid.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
@@ -18,9 +22,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+
 class TestNodeTest {
     record Order(int id) {}
 
@@ -84,19 +86,22 @@ class TestNodeTest {
         other.restart();
         other.close();
         other.close();
-        await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().contains("tidy")));
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().contains("tidy")));
         assertThat(directory).isEmptyDirectory();
         assertThatThrownBy(other::restart).isInstanceOf(NodeClosedException.class);
     }
 
     @Test
     void rejectsPeers() {
-        assertThatThrownBy(() -> TestNode.start(config -> config.peers("127.0.0.1:7401"))).hasMessageContaining("NGridNodes.start");
+        assertThatThrownBy(() -> TestNode.start(config -> config.peers("127.0.0.1:7401")))
+                .hasMessageContaining("NGridNodes.start");
     }
 
     @Test
     void usesTheSettingsOfAFile() throws IOException {
-        DistributedQueue<Order> queue = open("codec = kryo\ncapacity = 1\nclasses = old.Order = " + Order.class.getName());
+        DistributedQueue<Order> queue =
+                open("codec = kryo\ncapacity = 1\nclasses = old.Order = " + Order.class.getName());
         assertThat(queue.offer(new Order(1))).isTrue();
         assertThat(queue.offer(new Order(2))).isFalse();
         assertThat(queue).containsExactly(new Order(1));
@@ -113,8 +118,10 @@ class TestNodeTest {
     @Test
     void reportsAWrongFile() {
         assertThatThrownBy(() -> open("capacty = 1")).hasMessageContainingAll("orders.cfg", "capacty");
-        assertThatThrownBy(() -> open("codec = kryo\nclasses = old.Order")).hasMessageContainingAll("orders.cfg", "old.Order", Order.class.getName());
-        assertThatThrownBy(() -> grid.queue(Path.of("none.cfg"), ORDERS)).hasMessageContaining(Path.of("none.cfg").toAbsolutePath().toString());
+        assertThatThrownBy(() -> open("codec = kryo\nclasses = old.Order"))
+                .hasMessageContainingAll("orders.cfg", "old.Order", Order.class.getName());
+        assertThatThrownBy(() -> grid.queue(Path.of("none.cfg"), ORDERS))
+                .hasMessageContaining(Path.of("none.cfg").toAbsolutePath().toString());
     }
 
     private DistributedQueue<Order> open(String lines) throws IOException {

@@ -1,5 +1,9 @@
 package io.ngrid.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -22,9 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+
 @ExtendWith(NGridExtension.class)
 class TimeTest {
     private static final Duration HOUR = Duration.ofHours(1);
@@ -87,7 +89,8 @@ class TimeTest {
     void pastDeadlineNeedsNoAdvance() {
         queue.add("a");
         grid.advance(HOUR);
-        grid.node().changeQueue(QueueSettings.of("orders", "string").with(DeliverySettings.UNSET.withElementTtl(SECOND)));
+        grid.node()
+                .changeQueue(QueueSettings.of("orders", "string").with(DeliverySettings.UNSET.withElementTtl(SECOND)));
         await().until(queue::isEmpty);
     }
 
@@ -108,7 +111,10 @@ class TimeTest {
                 TemporaryQueue<String> replies = grid.node().temporaryQueue(Codecs.string())) {
             grid.advance(Duration.ofDays(2));
             assertThat(lock.isHeld()).isTrue();
-            assertThat(grid.node().atomically(lock.holding(), replies.queue().offering("a")).isDone()).isTrue();
+            assertThat(grid.node()
+                            .atomically(lock.holding(), replies.queue().offering("a"))
+                            .isDone())
+                    .isTrue();
         }
     }
 

@@ -48,7 +48,7 @@ record ArchitectureRules(String base) {
             Map.entry("metrics", List.of("api", "spi")),
             Map.entry("console", List.of("api", "spi")),
             Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage")),
-Map.entry("examples", List.of("api")),
+            Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 
     /** The packages of the pure cores. */

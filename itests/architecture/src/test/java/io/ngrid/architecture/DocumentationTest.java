@@ -36,7 +36,8 @@ class DocumentationTest {
     /** A table row whose last cell lists only bundle names. */
     private static final Pattern ROW_OF_BUNDLES = Pattern.compile("\\|(.*)\\| ((?:`[a-z-]+`(?:, )?)+) \\|");
 
-    private static final Pattern LEVEL_OR_COMMIT = Pattern.compile("(?i)\\blevel(]\\(\\S+\\))?\\s\\d|(commit|release)\\s`?\\p{XDigit}{7}");
+    private static final Pattern LEVEL_OR_COMMIT =
+            Pattern.compile("(?i)\\blevel(]\\(\\S+\\))?\\s\\d|(commit|release)\\s`?\\p{XDigit}{7}");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (.*?) \\|");
     private static final Pattern QUOTATION = Pattern.compile("`([^`]+)`");
     private static final Pattern LOG_KEY = Pattern.compile("(?:event|state)=(\\w+)");
@@ -72,7 +73,9 @@ class DocumentationTest {
 
     @Test
     void userPagesStayShort() {
-        assertThat(Manual.files("docs/[^/]+\\.md").stream().mapToInt(page -> read(page).split("\\s+").length).sum())
+        assertThat(Manual.files("docs/[^/]+\\.md").stream()
+                        .mapToInt(page -> read(page).split("\\s+").length)
+                        .sum())
                 .as("words in the user pages, without the tutorials")
                 .isBetween(1, 40_000);
     }
@@ -81,13 +84,19 @@ class DocumentationTest {
     void onlyTwoUserPagesNameLevelsOrCommits() {
         assertThat(Manual.files("README\\.md|docs/(?!internals/|upgrading|versions).+\\.md"))
                 .isNotEmpty()
-                .allSatisfy(page -> assertThat(matches(LEVEL_OR_COMMIT, read(page))).as(Manual.name(page)).map(MatchResult::group).isEmpty());
+                .allSatisfy(page -> assertThat(matches(LEVEL_OR_COMMIT, read(page)))
+                        .as(Manual.name(page))
+                        .map(MatchResult::group)
+                        .isEmpty());
     }
 
     @Test
     void bomAndVersionsPageNameTheCurrentApi() {
-        String api = matches(Pattern.compile("<ngrid.api.version>(.+)</"), read("pom.xml")).get(0).group(1);
-        assertThat(read("bundles/bom/pom.xml")).containsIgnoringWhitespaces("ngrid-api</artifactId><version>" + api + "<");
+        String api = matches(Pattern.compile("<ngrid.api.version>(.+)</"), read("pom.xml"))
+                .get(0)
+                .group(1);
+        assertThat(read("bundles/bom/pom.xml"))
+                .containsIgnoringWhitespaces("ngrid-api</artifactId><version>" + api + "<");
         assertThat(read("docs/versions.md")).contains("| " + api + " |");
     }
 

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code .ci/set-version} on a copy of the files that it edits. */
 class SetVersionTest {
     private static final String SCRIPT = ".ci/set-version";
-    private static final List<Path> FILES = Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md");
+    private static final List<Path> FILES =
+            Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md");
     private static final String CURRENT = Manual.matches(
                     Pattern.compile("(?m)^  <version>(.*)</version>"), Manual.read("pom.xml"))
             .get(0)

@@ -1,6 +1,5 @@
 package io.ngrid.node;
 
-import java.util.function.LongSupplier;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
@@ -21,6 +20,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,5 @@
 package io.ngrid.node;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.ngrid.api.Codec;
 import static io.ngrid.api.OfferOptions.NONE;
 import static io.ngrid.api.OfferResult.Status.ADDED;
 import static io.ngrid.api.OfferResult.Status.DUPLICATE;
@@ -11,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
@@ -30,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -143,8 +143,12 @@ class BulkCallsTest {
         });
         queue.addAll(List.of(new byte[1], new byte[2]));
 
-        assertThat(queue.receive(2, Timeouts.HANG, LEASE)).map(Delivery::sequence).containsExactly(2L);
-        assertThat(queue.receive(2, Timeouts.HANG, LEASE)).map(Delivery::attempt).containsExactly(2);
+        assertThat(queue.receive(2, Timeouts.HANG, LEASE))
+                .map(Delivery::sequence)
+                .containsExactly(2L);
+        assertThat(queue.receive(2, Timeouts.HANG, LEASE))
+                .map(Delivery::attempt)
+                .containsExactly(2);
     }
 
     @Test

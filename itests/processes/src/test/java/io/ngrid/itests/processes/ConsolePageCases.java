@@ -270,8 +270,8 @@ abstract class ConsolePageCases {
             page.shows("[aria-label=Elements]", "No scheduled elements");
 
             page.click("In flight");
-page.lists(CONTENTS, "held");
-page.saveScreenshot("in-flight");
+            page.lists(CONTENTS, "held");
+            page.saveScreenshot("in-flight");
             page.click("held");
             page.shows("dialog", "Held by", node.nodeId());
             page.click("Delete");

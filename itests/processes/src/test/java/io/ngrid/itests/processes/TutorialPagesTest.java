@@ -16,7 +16,8 @@ class TutorialPagesTest {
         assertThat(TutorialBlock.parse(page))
                 .filteredOn(TutorialBlock::isListing)
                 .isNotEmpty()
-                .allSatisfy(block -> assertThat(page.resolveSibling(block.file())).hasContent(block.text()));
+                .allSatisfy(
+                        block -> assertThat(page.resolveSibling(block.file())).hasContent(block.text()));
     }
 
     @Test

@@ -66,7 +66,9 @@ final class TutorialTerminal implements AutoCloseable {
         String text = Files.readString(output).replaceAll("\\e\\[[0-9;]*m|\r", "");
         System.out.println(commands + text);
         assertThat(ended).as("the end of%n%s%s", commands, text).isTrue();
-        assertThat(process.exitValue()).as("the status of%n%s%s", commands, text).isZero();
+        assertThat(process.exitValue())
+                .as("the status of%n%s%s", commands, text)
+                .isZero();
         List<String> saved = Files.readAllLines(state);
         directory = Path.of(saved.get(0));
         ngrid = saved.get(1);

@@ -18,21 +18,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TutorialsIT {
     @ParameterizedTest
     @MethodSource("io.ngrid.itests.processes.TutorialBlock#pages")
-    void commandsPrintWhatThePageShows(Path page, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path files) throws Exception {
+    void commandsPrintWhatThePageShows(Path page, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path files)
+            throws Exception {
         List<TutorialBlock> blocks = TutorialBlock.parse(page);
         assertThat(blocks).extracting(TutorialBlock::type).contains("sh", "text");
         try (TutorialTerminal terminal = new TutorialTerminal(files.toRealPath())) {
             for (int i = 0; i < blocks.size(); i++) {
                 TutorialBlock block = blocks.get(i);
-                boolean prints = i + 1 < blocks.size() && blocks.get(i + 1).type().equals("text");
+                boolean prints =
+                        i + 1 < blocks.size() && blocks.get(i + 1).type().equals("text");
                 String expected = prints ? blocks.get(i + 1).text() : "";
                 switch (block.type()) {
                     case "sh" -> check(terminal, block, expected);
-                    case "sh repeat" -> await().pollInSameThread()
-                            .pollDelay(Duration.ZERO)
-                            .pollInterval(Duration.ofMillis(500))
-                            .atMost(Timeouts.HANG)
-                            .untilAsserted(() -> check(terminal, block, expected));
+                    case "sh repeat" ->
+                        await().pollInSameThread()
+                                .pollDelay(Duration.ZERO)
+                                .pollInterval(Duration.ofMillis(500))
+                                .atMost(Timeouts.HANG)
+                                .untilAsserted(() -> check(terminal, block, expected));
                     case "diff" -> block.applyTo(terminal.directory());
                     case "text" -> assertThat(blocks.get(i - 1).type()).startsWith("sh");
                     default -> {} // a listing, which TutorialPagesTest checks

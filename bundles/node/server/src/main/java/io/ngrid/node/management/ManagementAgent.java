@@ -82,7 +82,11 @@ public final class ManagementAgent implements AutoCloseable {
     private volatile long totalBytes = -1;
     private @Nullable NodeStatus observed;
 
-    public ManagementAgent(NGridConfig config, NodeEngine engine, Supplier<List<OverdueSingleton>> overdueSingletons, boolean savesEvents) {
+    public ManagementAgent(
+            NGridConfig config,
+            NodeEngine engine,
+            Supplier<List<OverdueSingleton>> overdueSingletons,
+            boolean savesEvents) {
         this.config = config;
         this.engine = engine;
         this.overdueSingletons = overdueSingletons;
@@ -99,7 +103,9 @@ public final class ManagementAgent implements AutoCloseable {
 
     /** Starts once the node has locked its data directory. */
     public void start() {
-        if (file != null) { events.merge(file.read()); }
+        if (file != null) {
+            events.merge(file.read());
+        }
         engine.onManagement((from, body) -> submit(() -> received(from, NoticeCodec.decode(body))));
         audit(Actor.CLUSTER, "node-started", config.nodeId().value(), true, "version " + status().version());
         statusChanged();

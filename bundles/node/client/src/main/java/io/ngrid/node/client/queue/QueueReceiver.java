@@ -310,18 +310,25 @@ final class QueueReceiver<E> {
 
     /** Whether the codec failed because of an interrupt, in which case the element may be intact. Clears the interrupt flag. */
     private static boolean wasInterrupted(CodecException failure) {
-        return Thread.interrupted()
-                || hasCause(failure, InterruptedException.class);
+        return Thread.interrupted() || hasCause(failure, InterruptedException.class);
     }
 
     private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).anyMatch(type::isInstance);
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(type::isInstance);
     }
 
     /** Retries an element that may be intact. The attempt counts, so one that always fails becomes a dead letter. */
     private void nack(DeliveryRef id, CodecException failure, String problem) {
-        LOG.warn("queue={} sequence={} reason=\"{}\": its codec {}; the attempt has failed", queue, id.sequence(), Printable.message(failure.getMessage()), problem);
-        settle(new DeliveryAction.Nack(id, RETRY_DELAY_NANOS, true, ElementDecoder.causeOf(failure).text(ElementDecoder.NOTE)));
+        LOG.warn(
+                "queue={} sequence={} reason=\"{}\": its codec {}; the attempt has failed",
+                queue,
+                id.sequence(),
+                Printable.message(failure.getMessage()),
+                problem);
+        settle(new DeliveryAction.Nack(
+                id, RETRY_DELAY_NANOS, true, ElementDecoder.causeOf(failure).text(ElementDecoder.NOTE)));
     }
 
     /** Returns a batch to the queue without counting an attempt. */

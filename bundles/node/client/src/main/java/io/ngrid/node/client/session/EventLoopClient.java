@@ -110,8 +110,13 @@ public final class EventLoopClient implements GridClient {
      * @param leaseClock times the leases of deliveries; see {@link LeaseClock}
      * @param callbacks completes the futures that applications hold
      */
-    public EventLoopClient(NodeId node, Inbox inbox, LongSupplier nanoTime, LongSupplier leaseClock, CallbackExecutor callbacks) {
-        this(node.value(), inbox, nanoTime, leaseClock,
+    public EventLoopClient(
+            NodeId node, Inbox inbox, LongSupplier nanoTime, LongSupplier leaseClock, CallbackExecutor callbacks) {
+        this(
+                node.value(),
+                inbox,
+                nanoTime,
+                leaseClock,
                 EventLoopClient::currentThreadId,
                 MAX_PENDING_CALLS,
                 MAX_PENDING_BYTES,
@@ -130,7 +135,10 @@ public final class EventLoopClient implements GridClient {
     EventLoopClient(
             String node,
             Inbox inbox,
-            LongSupplier nanoTime, LongSupplier leaseClock, LongSupplier thread, int maxCalls,
+            LongSupplier nanoTime,
+            LongSupplier leaseClock,
+            LongSupplier thread,
+            int maxCalls,
             long maxBytes,
             @Nullable CallbackExecutor callbacks) {
         this.node = node;

@@ -74,7 +74,14 @@ class EventLoopClientTest {
 
     private EventLoopClient limitedClient(int maxCalls, long maxBytes) {
         return new EventLoopClient(
-                "", inbox, System::nanoTime, System::nanoTime, () -> Thread.currentThread().getId(), maxCalls, maxBytes, null);
+                "",
+                inbox,
+                System::nanoTime,
+                System::nanoTime,
+                () -> Thread.currentThread().getId(),
+                maxCalls,
+                maxBytes,
+                null);
     }
 
     @Test
