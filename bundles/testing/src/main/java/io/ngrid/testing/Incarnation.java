@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A test's node from one start to the next stop. */
@@ -34,9 +35,6 @@ final class Incarnation {
     private final NodeInternals internals;
     private final GridClient client;
     private final ManualTime time;
-
-    /** Locks with this token or a lower one were acquired before the restart, so they have no holder that renews them. */
-    private final long lastOrphanedToken;
 
     /** Starts the node, and waits until it serves. */
     Incarnation(NGridConfig config, HeapDisk disk, ManualTime time) {
@@ -55,7 +53,7 @@ final class Incarnation {
                         time));
         client = internals.client();
         try {
-            lastOrphanedToken = sync().locks().lastToken();
+            sync();
             var unused = ((NodeView) node()).statusNow(); // publishes the state that node().state() reports
         } catch (RuntimeException | Error e) {
             node().close();
@@ -110,17 +108,16 @@ final class Incarnation {
     /** The renewals that the owners of locks and temporary queues would send during a step. */
     private List<Action> renewals(GridState state, long step) {
         List<Action> renewals = new ArrayList<>();
+        Set<Long> tokens = internals.locks().renewedTokens();
         state.locks().byName().forEach((name, lock) -> {
-            if (lock.token() > lastOrphanedToken && state.isHeld(lock) && !lock.broken()) {
+            if (tokens.contains(lock.token()) && state.isHeld(lock) && !lock.broken()) {
                 long lease = Math.min(step + lock.leaseNanos(), LockAction.MAX_LEASE_NANOS);
                 renewals.add(new LockAction.Renew(name, lock.token(), lease));
             }
         });
-        state.queues().forEach((name, queue) -> {
-            if (queue.isTemporary()) {
-                renewals.add(new CatalogAction.RenewTemporary(List.of(name), step + TemporaryQueue.LEASE.toNanos()));
-            }
-        });
+        for (String name : internals.temporaries().renewedNames()) {
+            renewals.add(new CatalogAction.RenewTemporary(List.of(name), step + TemporaryQueue.LEASE.toNanos()));
+        }
         return renewals;
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a listener in a real worker until its queue is idle or empty. Used once. */
@@ -28,6 +29,7 @@ final class ListenerRun<E> implements DeliveryListener<E> {
     /** Ends a run whose retries never would, long before its timeout. */
     static final int MAX_DELIVERIES = 1_000;
 
+    private static final int MAX_CAUSES = 20;
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** A longer gap between two checks counts as this much, so that a breakpoint does not use up the timeout. */
@@ -75,11 +77,13 @@ final class ListenerRun<E> implements DeliveryListener<E> {
             }
             Thread.currentThread().setContextClassLoader(listener.getClass().getClassLoader());
             listener.onDelivery(delivery);
-        } catch (AssertionError e) { // the worker would treat it as a failed attempt, and the test would pass
-            failure.compareAndSet(null, e);
-            throw e;
         } catch (Exception | Error e) {
             lastException = e;
+            // The worker would treat a failed assertion as a failed attempt, and the test would pass.
+            Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                    .limit(MAX_CAUSES)
+                    .filter(AssertionError.class::isInstance)
+                    .forEach(cause -> failure.compareAndSet(null, (AssertionError) cause));
             throw e;
         } finally {
             running.remove(Thread.currentThread());

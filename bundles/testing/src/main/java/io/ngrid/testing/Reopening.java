@@ -1,5 +1,6 @@
 package io.ngrid.testing;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
@@ -32,17 +33,21 @@ final class Reopening implements InvocationHandler {
     private final Supplier<NGridNode> current;
     private final Opener opener;
 
+    /** The codec of a topic, which its subscriptions share. */
+    private final @Nullable Codec<?> codec;
+
     // Guarded by this.
     private @Nullable NGridNode openedOn;
     private @Nullable Object target;
 
-    private Reopening(Supplier<NGridNode> current, Opener opener) {
+    private Reopening(Supplier<NGridNode> current, Opener opener, @Nullable Codec<?> codec) {
+        this.codec = codec;
         this.current = current;
         this.opener = opener;
     }
 
     static NGridNode node(Supplier<NGridNode> current) {
-        return new Reopening(current, current::get).as(NGridNode.class);
+        return new Reopening(current, current::get, null).as(NGridNode.class);
     }
 
     /** Whether a handle stems from another result of {@link #node} than the given one. */
@@ -76,7 +81,14 @@ final class Reopening implements InvocationHandler {
         if (!HANDLES.contains(method.getReturnType())) {
             return call(method, arguments);
         }
-        Reopening handle = new Reopening(current, () -> Objects.requireNonNull(call(method, arguments)));
+        Opener again = () -> Objects.requireNonNull(call(method, arguments));
+        if (codec != null) { // subscribing again would undo a later change of the filter, or a deletion
+            String name = ((DistributedQueue<?>) again.open()).name();
+            Codec<?> shared = codec;
+            again = () -> current.get().queue(name, shared);
+        }
+        boolean isTopic = method.getReturnType() == DistributedTopic.class;
+        Reopening handle = new Reopening(current, again, isTopic ? (Codec<?>) arguments[1] : null);
         var unused = handle.target(); // the call has its effect, or fails, now
         return handle.as(method.getReturnType());
     }

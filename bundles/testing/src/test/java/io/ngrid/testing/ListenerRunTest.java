@@ -12,6 +12,7 @@ import io.ngrid.api.QueueListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,5 +148,13 @@ class ListenerRunTest {
         try (TestNode other = TestNode.start()) {
             assertThatThrownBy(() -> other.runUntilIdle(queue, seen::add)).hasMessageContaining("another test node");
         }
+    }
+
+    @Test
+    void wrappedAssertionFailsTheTest() {
+        AssertionError error = new AssertionError("wrong order");
+        assertThatThrownBy(() -> grid.runUntilEmpty(
+                        queue, order -> CompletableFuture.failedFuture(error).join()))
+                .isSameAs(error);
     }
 }

@@ -127,4 +127,15 @@ class TestNodeTest {
     private DistributedQueue<Order> open(String lines) throws IOException {
         return grid.queue(Files.writeString(directory.resolve("orders.cfg"), "name = orders\n" + lines), ORDERS);
     }
+
+    @Test
+    void restartDoesNotSubscribeAgain() {
+        DistributedTopic<String> topic = grid.topic("news", Codecs.string());
+        DistributedQueue<String> mail = topic.subscribe("mail", HeaderFilter.parse("region=eu"));
+        topic.subscribe("mail", HeaderFilter.ALL);
+        grid.restart();
+        assertThat(mail).isEmpty();
+        topic.publish("without a region");
+        assertThat(mail).hasSize(1);
+    }
 }

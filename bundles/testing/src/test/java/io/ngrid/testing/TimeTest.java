@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -21,6 +22,7 @@ import io.ngrid.api.TemporaryQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,5 +168,40 @@ class TimeTest {
         try (HeldLock next = lock.tryAcquire().orElseThrow()) {
             assertThat(next.token()).isGreaterThan(held.token());
         }
+    }
+
+    @Test
+    void abandonedTemporaryQueueExpires() {
+        TemporaryQueue<String> replies = grid.node().temporaryQueue(Codecs.string());
+        String name = replies.queue().name();
+        replies.abandon();
+        grid.advance(HOUR);
+        assertThat(grid.node().queueSettings(name)).isEmpty();
+    }
+
+    @Test
+    void singletonKeepsItsLockUntilItsStopFails() {
+        CompletableFuture<HeldLock> started = new CompletableFuture<>();
+        DistributedLock lock = grid.node().lock("job", SECOND);
+        ClusterSingleton singleton = new ClusterSingleton() {
+            @Override
+            public void start(HeldLock held) {
+                started.complete(held);
+            }
+
+            @Override
+            public void stop() {
+                throw new IllegalStateException("planted");
+            }
+        };
+        try (var registration = grid.node().singleton("job", SECOND, HOUR, singleton)) {
+            assertThat(started.join().isHeld()).isTrue();
+            grid.advance(HOUR);
+            assertThat(lock.tryAcquire()).isEmpty();
+        }
+        await().until(() -> !started.join().isHeld());
+        assertThat(lock.tryAcquire()).isEmpty();
+        grid.advance(SECOND);
+        lock.tryAcquire().orElseThrow().close();
     }
 }

@@ -4,6 +4,8 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.lock.NodeLocks;
+import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
 
 /**
@@ -11,7 +13,8 @@ import io.ngrid.node.loop.NodeDependencies;
  *
  * @hidden
  */
-public record NodeInternals(NGridNode node, GridClient client, Workers<?> workers) {
+public record NodeInternals(
+        NGridNode node, GridClient client, Workers<?> workers, NodeLocks locks, TemporaryQueues temporaries) {
     /**
      * Starts a node that does not access its data directory. Its holders do not time their leases, so a lease ends only
      * when the log says so, however long a test or a debugger pauses.
@@ -20,6 +23,6 @@ public record NodeInternals(NGridNode node, GridClient client, Workers<?> worker
         NodeParts parts = new NodeParts(config, dependencies, () -> 0, false);
         RunningNode node = new RunningNode(parts, "");
         node.start();
-        return new NodeInternals(node, parts.client, parts.workers);
+        return new NodeInternals(node, parts.client, parts.workers, parts.locks, parts.temporaries);
     }
 }

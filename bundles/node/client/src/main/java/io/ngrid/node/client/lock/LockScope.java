@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The locks and singletons of one bundle, or of a plain Java application, which end together. Thread-safe. */
 public final class LockScope {
@@ -94,6 +95,10 @@ public final class LockScope {
     synchronized List<SingletonRunner> closeSingletons() {
         singletonsClosed = true;
         return List.copyOf(singletons);
+    }
+
+    Stream<RenewedLock> locks() {
+        return held.stream();
     }
 
     /** Refuses new acquisitions, and returns the held locks. */

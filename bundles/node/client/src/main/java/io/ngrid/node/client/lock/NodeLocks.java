@@ -17,8 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,6 +109,20 @@ public final class NodeLocks {
                 .sorted(Comparator.comparing(OverdueSingleton::name))
                 .limit(MAX_OVERDUE)
                 .toList();
+    }
+
+    /** The tokens of the locks that this node renews. */
+    public Set<Long> renewedTokens() {
+        List<LockScope> all;
+        synchronized (this) {
+            all = List.copyOf(scopes.values());
+        }
+        return Stream.concat(
+                        all.stream().flatMap(LockScope::locks),
+                        runtime.singletons.stream().flatMap(SingletonRunner::lock))
+                .filter(RenewedLock::isHeld)
+                .map(RenewedLock::token)
+                .collect(Collectors.toSet());
     }
 
     /** See {@link io.ngrid.spi.view.NodeView#breakLock}. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -471,5 +472,10 @@ final class SingletonRunner implements SingletonRegistration {
         public String toString() {
             return lock.toString();
         }
+    }
+
+    /** The lock of the current run, if there is one. */
+    synchronized Stream<RenewedLock> lock() {
+        return Stream.ofNullable(current);
     }
 }

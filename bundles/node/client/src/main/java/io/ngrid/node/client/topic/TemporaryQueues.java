@@ -161,9 +161,14 @@ public final class TemporaryQueues implements AutoCloseable {
         }
     }
 
+    /** The queues that this node renews. */
+    public List<String> renewedNames() {
+        return owned.stream().map(OwnedQueue::name).toList();
+    }
+
     /** Does not wait for the results. A pending renewal is resent to a new leader, and the next one replaces one that fails. */
     private void renew() {
-        List<String> names = owned.stream().map(OwnedQueue::name).toList();
+        List<String> names = renewedNames();
         for (int from = 0; from < names.size(); from += NAMES_PER_RENEWAL) {
             List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_RENEWAL));
             var unused = client.write(new CatalogAction.RenewTemporary(some, LEASE_NANOS), LEASE_NANOS);
