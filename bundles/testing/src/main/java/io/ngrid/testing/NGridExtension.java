@@ -4,6 +4,7 @@ import io.ngrid.api.NGridConfig;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * A JUnit 5 extension that gives each test its own {@link TestNode}, and closes it afterwards. Declare the node as a
  * parameter of the test, or of a {@code @BeforeEach} or {@code @AfterEach} method. Tests can run in parallel.
  */
-public final class NGridExtension implements ParameterResolver, AfterEachCallback {
+public final class NGridExtension implements BeforeEachCallback, ParameterResolver, AfterEachCallback {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(NGridExtension.class);
 
     private final Consumer<NGridConfig.Builder> configuration;
@@ -28,9 +29,16 @@ public final class NGridExtension implements ParameterResolver, AfterEachCallbac
         this.configuration = Objects.requireNonNull(configuration, "configuration");
     }
 
+    /** If several instances apply, the last one provides the node, so that a nested class can have its own configuration. */
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        context.getStore(NAMESPACE).put(NGridExtension.class, this);
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == TestNode.class;
+        return parameter.getParameter().getType() == TestNode.class
+                && equals(context.getStore(NAMESPACE).getOrDefault(NGridExtension.class, NGridExtension.class, this));
     }
 
     @Override

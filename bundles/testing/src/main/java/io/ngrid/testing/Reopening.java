@@ -11,6 +11,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -71,14 +72,15 @@ final class Reopening implements InvocationHandler {
     @SuppressWarnings("ReferenceEquality")
     public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] given) throws Throwable {
         @Nullable Object[] arguments = given == null ? new Object[0] : given;
-        if (method.getDeclaringClass() == Object.class && !(proxy instanceof Map)) {
+        if (method.getDeclaringClass() == Object.class && !(proxy instanceof Map || proxy instanceof Set)) {
             return switch (method.getName()) {
                 case "equals" -> proxy == arguments[0];
                 case "hashCode" -> System.identityHashCode(proxy);
                 default -> target().toString();
             };
         }
-        if (!HANDLES.contains(method.getReturnType())) {
+        boolean isMapView = proxy instanceof Map && Collection.class.isAssignableFrom(method.getReturnType());
+        if (!isMapView && !HANDLES.contains(method.getReturnType())) {
             return call(method, arguments);
         }
         Opener again = () -> Objects.requireNonNull(call(method, arguments));

@@ -18,6 +18,7 @@ import org.junit.platform.testkit.engine.Events;
 class NGridExtensionTest {
     private static final Set<TestNode> NODES = ConcurrentHashMap.newKeySet();
 
+    @ExtendWith(NGridExtension.class) // the field takes precedence
     static class Parallel {
         @RegisterExtension
         static final NGridExtension NGRID = new NGridExtension(config -> config.cluster("shop"));

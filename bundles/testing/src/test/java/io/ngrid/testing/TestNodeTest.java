@@ -46,6 +46,7 @@ class TestNodeTest {
         Set<Object> handles = new HashSet<>(List.of(topic, mail));
         topic.publish("before");
         map.put("k", "v");
+        Set<String> keys = map.keySet();
         long epoch = grid.node().epoch();
 
         grid.restart();
@@ -55,6 +56,7 @@ class TestNodeTest {
         topic.publish("after");
         assertThat(mail).containsExactly("before", "after");
         assertThat(map).isEqualTo(Map.of("k", "v"));
+        assertThat(keys).isEqualTo(Set.of("k"));
         assertThat(handles.contains(mail)).isTrue();
         assertThatThrownBy(() -> mail.drainTo(mail)).isInstanceOf(IllegalArgumentException.class);
     }

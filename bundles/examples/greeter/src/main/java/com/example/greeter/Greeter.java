@@ -8,7 +8,9 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Puts a greeting into the queue "default", and prints the one that it takes out. */
-@Component(immediate = true, service = {})
+@Component(
+        immediate = true,
+        service = {})
 public class Greeter {
     /** Delays the activation until the cluster can serve calls. */
     @Reference
