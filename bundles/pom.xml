@@ -184,6 +184,9 @@ Import-Package: ${ngrid-imports}, *
                 <include>io/ngrid/storage/*.java</include>
                 <include>io/ngrid/testing/*.java</include>
               </sourceFileIncludes>
+              <sourceFileExcludes>
+                <exclude>io/ngrid/node/NodeInternals.java</exclude>
+              </sourceFileExcludes>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
               <detectJavaApiLink>false</detectJavaApiLink>

@@ -10,8 +10,6 @@ import io.ngrid.node.loop.NodeDependencies;
 
 /**
  * A node with the parts that {@code ngrid-testing} controls. This is not an API, and can change in any release.
- *
- * @hidden
  */
 public record NodeInternals(
         NGridNode node, GridClient client, Workers<?> workers, NodeLocks locks, TemporaryQueues temporaries) {
