@@ -35,11 +35,13 @@ class RepositoryIT {
         return Path.of(jar.toString().replaceFirst("\\.jar$", ending));
     }
 
+    /** The artifacts that are installed in a container. */
     static List<String> bundles() throws IOException {
         try (Stream<Path> artifacts = Files.list(GROUP)) {
             return artifacts
                     .map(artifact -> artifact.getFileName().toString())
-                    .filter(artifact -> !List.of("ngrid", "ngrid-features").contains(artifact))
+                    .filter(artifact -> !List.of("ngrid", "ngrid-bom", "ngrid-features", "ngrid-testing")
+                            .contains(artifact))
                     .toList();
         }
     }
@@ -79,7 +81,15 @@ class RepositoryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ngrid-api", "ngrid-node", "ngrid-spi", "ngrid-nqueue-storage", "ngrid-management"})
+    @ValueSource(
+            strings = {
+                "ngrid-api",
+                "ngrid-node",
+                "ngrid-spi",
+                "ngrid-nqueue-storage",
+                "ngrid-management",
+                "ngrid-testing"
+            })
     void aBundleWithPublicClassesHasJavadoc(String artifact) throws IOException {
         assertThat(sibling(jar(artifact), "-javadoc.jar")).exists();
     }
