@@ -70,6 +70,8 @@ class GatewayTest {
         registry.add(server);
         beans = new NodeBeans(services.get(0), registry, registry);
         await().atMost(Timeouts.HANG).until(() -> nodes.stream().allMatch(NGridNode::canServe));
+        // A follower can serve before it has caught up.
+        await().until(() -> monitoring(0).readiness().stream().allMatch(HealthCheck::ok));
     }
 
     @BeforeEach
