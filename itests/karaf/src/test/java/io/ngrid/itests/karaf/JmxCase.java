@@ -111,13 +111,21 @@ public class JmxCase extends KarafTestSupport {
         assertEquals(true, get(NODE, "WritesAllowed"));
     }
 
+    /** Names its beans, because a query also finds those of queues that another test has deleted within the last second. */
     @Test
-    public void everyAttributeOfEveryBeanIsReadAndDescribed() throws Exception {
-        Set<ObjectName> names = server.queryNames(new ObjectName("io.ngrid:*"), null);
-        assertTrue(names.toString(), names.size() >= 3);
-        for (ObjectName name : names) {
-            assertReadAndDescribed(name);
+    public void everyAttributeOfEachTypeIsReadAndDescribed() throws Exception {
+        String topic = "io.ngrid:type=Topic,node=node-1,name=jmx-described";
+        invoke(CLUSTER, "createTopic", "jmx-described", "");
+        try {
+            awaitRegistered(topic);
+            for (String name : List.of(NODE, CLUSTER, QUEUE, MAP, topic)) {
+                assertReadAndDescribed(new ObjectName(name));
+            }
+        } finally {
+            invoke(topic, "delete", true);
         }
+        awaitUnregistered(topic);
+
         MBeanAttributeInfo size = Arrays.stream(
                         server.getMBeanInfo(new ObjectName(QUEUE)).getAttributes())
                 .filter(attribute -> attribute.getName().equals("Size"))
@@ -141,7 +149,7 @@ public class JmxCase extends KarafTestSupport {
                 server.getAttributes(name, declared.toArray(String[]::new)).asList()) {
             returned.add(attribute.getName());
         }
-        assertEquals(declared, returned);
+        assertEquals(name.toString(), declared, returned);
     }
 
     /** The node needs a new data directory to join a peer, because its single-node cluster holds data. */
