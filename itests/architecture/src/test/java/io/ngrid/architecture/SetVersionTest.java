@@ -64,6 +64,18 @@ class SetVersionTest {
     }
 
     @Test
+    void keepsAnApiVersionThatEqualsTheRelease() throws Exception {
+        String api = Manual.matches(
+                        Pattern.compile("ngrid-api</artifactId>\\s*<version>(.*)</version>"),
+                        Manual.read("bundles/bom/pom.xml"))
+                .get(0)
+                .group(1);
+        run(api, 0);
+        run(CURRENT, 0);
+        FILES.forEach(file -> assertThat(copyOf(file)).hasSameBinaryContentAs(file));
+    }
+
+    @Test
     void rejectsSnapshots() throws Exception {
         assertThat(run("91.2.3-SNAPSHOT", 2)).contains("usage");
         assertThat(copy.resolve("pom.xml")).hasSameBinaryContentAs(Manual.ROOT.resolve("pom.xml"));
