@@ -46,4 +46,56 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Lints the examples that have no parent, so that the POMs that users copy need no linters. -->
+      <id>ci</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.ngrid</groupId>
+          <artifactId>ngrid-json</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint-examples</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/lint-examples</outputDirectory>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/../examples/greeter/src</root>
+                    <root>${project.basedir}/../examples/first-queue/src</root>
+                    <root>${project.basedir}/../examples/template/src</root>
+                    <root>${project.basedir}/../examples/exactly-once/src</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Separate, because first-queue has a class of the same name. -->
+                <id>lint-retries</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/lint-retries</outputDirectory>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/../examples/retries/src</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
