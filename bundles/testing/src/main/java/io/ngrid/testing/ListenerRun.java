@@ -6,6 +6,7 @@ import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
+import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
@@ -93,6 +94,7 @@ final class ListenerRun<E> implements DeliveryListener<E> {
     void untilIdle() {
         var unused = queue.size(); // creates the queue, or reports why it cannot be opened
         long earlierReceipts = queueIn(node.sync()).totals().receipts();
+        long earlierProbes = failedDecodeProbes();
         try (QueueConsumer consumer = queue.consume(settings, this)) {
             boolean idle;
             do {
@@ -104,14 +106,22 @@ final class ListenerRun<E> implements DeliveryListener<E> {
                         && isIdle(node.sync(), earlierReceipts)
                         && calls.get() == before;
                 checkMayContinue();
+                if (!idle && failedDecodeProbes() > earlierProbes) {
+                    throw error("has only elements that its codec cannot decode, so a worker takes one per minute;"
+                            + " the dead letters and the log have the cause");
+                }
             } while (!idle);
         }
+    }
+
+    private long failedDecodeProbes() {
+        return Reopening.lastTarget(queue) instanceof ClusterQueue<?> handle ? handle.failedDecodeProbes() : 0;
     }
 
     void untilEmpty(Consumer<Duration> advance) {
         while (true) {
             untilIdle();
-            GridState state = node.sync();
+            GridState state = node.state();
             QueueState rest = queueIn(state);
             if (rest.totalSize() == 0) {
                 return;

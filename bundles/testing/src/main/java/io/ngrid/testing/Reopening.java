@@ -58,6 +58,17 @@ final class Reopening implements InvocationHandler {
         return handler != null && handler.current != Objects.requireNonNull(of(node)).current;
     }
 
+    /** The object that has served the last call on a handle. */
+    static @Nullable Object lastTarget(Object handle) {
+        Reopening handler = of(handle);
+        if (handler == null) {
+            return handle;
+        }
+        synchronized (handler) {
+            return handler.target;
+        }
+    }
+
     private static @Nullable Reopening of(@Nullable Object handle) {
         return handle instanceof Proxy && Proxy.getInvocationHandler(handle) instanceof Reopening handler
                 ? handler

@@ -159,8 +159,8 @@ public final class TestNode implements AutoCloseable {
      * Runs a worker until the queue has nothing to deliver and all handlers have returned. Time does not move, so delayed
      * elements and retries stay in the queue. An exception of the listener is a failed attempt, as in production.
      *
-     * @throws AssertionError if the listener throws one, if an element needs more than 1,000 deliveries, or after the
-     *     {@linkplain #setRunTimeout timeout}
+     * @throws AssertionError if the listener throws one, if an element needs more than 1,000 deliveries, if the worker
+     *     pauses because it can decode nothing, or after the {@linkplain #setRunTimeout timeout}
      */
     public <E> void runUntilIdle(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
@@ -11,6 +12,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.QueueListener;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,6 +47,48 @@ class ListenerRunTest {
             assertThat(letter.attempts()).isEqualTo(20);
             assertThat(letter.reason()).contains("no carrier");
         });
+    }
+
+    @Test
+    void namesTheCauseIfNothingDecodes() {
+        DistributedQueue<String> broken = withUndecodableElements();
+        assertThatThrownBy(() -> grid.runUntilEmpty(broken, seen::add))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("its codec cannot decode");
+    }
+
+    @Test
+    void skipsUndecodableElementsIfAnotherDecodes() {
+        DistributedQueue<String> broken = withUndecodableElements();
+        broken.add("good");
+        grid.runUntilEmpty(broken, seen::add);
+        assertThat(seen).containsExactly("good");
+        assertThat(broken.deadLetters(0, 100)).hasSize(30);
+    }
+
+    private DistributedQueue<String> withUndecodableElements() {
+        DistributedQueue<String> broken = grid.queue("broken", new Codec<String>() {
+            @Override
+            public String name() {
+                return "strict";
+            }
+
+            @Override
+            public byte[] encode(String value) {
+                return Codecs.string().encode(value);
+            }
+
+            @Override
+            public String decode(byte[] bytes) {
+                String value = Codecs.string().decode(bytes);
+                if (value.equals("bad")) {
+                    throw new IllegalArgumentException("unknown format");
+                }
+                return value;
+            }
+        });
+        broken.addAll(Collections.nCopies(30, "bad"));
+        return broken;
     }
 
     @Test

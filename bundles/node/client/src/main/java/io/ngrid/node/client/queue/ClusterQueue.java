@@ -624,6 +624,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return receiver.isStrictlyOrdered();
     }
 
+    /** How often this handle has sampled the queue after many decode failures, and could decode nothing. */
+    public long failedDecodeProbes() {
+        return receiver.failedDecodeProbes();
+    }
+
     private long storedCount() {
         QueueCounts counts =
                 calls.read(Answer.Deliveries.class, new Query.Deliveries(name)).counts();

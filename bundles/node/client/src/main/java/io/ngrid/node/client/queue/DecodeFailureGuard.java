@@ -44,6 +44,7 @@ final class DecodeFailureGuard {
     private final TraceLimiter traces = new TraceLimiter();
     private final Backoff probeBackoff = new Backoff(MIN_PROBE_PAUSE_NANOS, MAX_PROBE_PAUSE_NANOS);
     private int failures;
+    private long failedProbes;
     private int maxFailures = FAILURE_THRESHOLD;
     private String lastError = "";
     private boolean pauseLogged;
@@ -58,6 +59,10 @@ final class DecodeFailureGuard {
 
     synchronized boolean isPaused() {
         return failures >= maxFailures;
+    }
+
+    synchronized long failedProbes() {
+        return failedProbes;
     }
 
     synchronized void onDecoded() {
@@ -81,6 +86,7 @@ final class DecodeFailureGuard {
 
     /** A probe could not decode any element. */
     synchronized void onProbeFailed() {
+        failedProbes++;
         if (!pauseLogged && isPaused()) {
             pauseLogged = true;
             LOG.error(

@@ -157,6 +157,10 @@ final class QueueReceiver<E> {
         meter.get().called(System.nanoTime(), waitNanos);
     }
 
+    long failedDecodeProbes() {
+        return guard.failedProbes();
+    }
+
     boolean isPausedByDecodeFailures() {
         return guard.isPaused();
     }
@@ -277,25 +281,26 @@ final class QueueReceiver<E> {
                     throw new InterruptedException(
                             "interrupted while decoding; the elements are returned to queue " + queue);
                 }
-                if (hasCause(e, OutOfMemoryError.class)) { // other code may have filled the heap
-                    nack(id, e, "ran out of memory");
-                    if (key != null) {
-                        returnedKeys.add(key);
-                    }
-                    continue;
-                }
-                String reason = guard.reject(e, ElementDecoder.causeOf(e));
-                if (reason != null) {
-                    settle(ClusterDelivery.rejection(client, id, attempt, reason));
-                } else {
-                    settle(new DeliveryAction.Nack(id, 0, false, ""));
-                    if (key != null) {
-                        returnedKeys.add(key);
-                    }
+                if (settleUndecoded(id, attempt, e) && key != null) {
+                    returnedKeys.add(key);
                 }
             }
         }
         return readable;
+    }
+
+    /** Returns true if the element goes back to the queue, and false if it is rejected. */
+    private boolean settleUndecoded(DeliveryRef id, int attempt, CodecException failure) {
+        if (hasCause(failure, OutOfMemoryError.class)) { // other code may have filled the heap
+            nack(id, failure, "ran out of memory");
+            return true;
+        }
+        String reason = guard.reject(failure, ElementDecoder.causeOf(failure));
+        settle(
+                reason == null
+                        ? new DeliveryAction.Nack(id, 0, false, "")
+                        : ClusterDelivery.rejection(client, id, attempt, reason));
+        return reason == null;
     }
 
     private static int fittingCount(List<byte[]> bodies) {
