@@ -162,6 +162,7 @@
               <goal>kar</goal>
             </goals>
             <configuration>
+              <classifier>karaf</classifier>
               <featuresFile>${project.build.directory}/feature/feature.xml</featuresFile>
             </configuration>
           </execution>

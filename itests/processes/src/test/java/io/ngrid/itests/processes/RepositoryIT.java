@@ -3,6 +3,7 @@ package io.ngrid.itests.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aQute.bnd.header.Parameters;
+import io.ngrid.testkit.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,11 +151,32 @@ class RepositoryIT {
                 .contains("netty-handler", "vavr", "jackson-core", "objenesis")
                 .doesNotContain("ngrid-kryo");
 
-        ProcessBuilder java = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                "target/classes" + File.pathSeparator + classPath,
-                "com.example.plain.Main");
-        assertThat(KarafNodes.run(java.directory(project.toFile()))).endsWith("Order[item=one]\n");
+        assertThat(runJava(project, "target/classes" + File.pathSeparator + classPath, "com.example.plain.Main"))
+                .endsWith("Order[item=one]\n");
+    }
+
+    @Test
+    @Tag("slow")
+    void theProgramOfThePlainJavaGuideRuns(@TempDir Path directory) throws IOException {
+        List<TutorialBlock> blocks = TutorialBlock.parse(Path.of("../../docs/plain-java.md"));
+        Path source = directory.resolve("source/shop");
+        String program = "src/main/java/com/acme/Shop.java";
+        Files.createDirectories(source.resolve(program).getParent());
+        Files.writeString(source.resolve(program), blocks.get(0).text().replace("7401", "" + Ports.free(1)[0]));
+        Files.writeString(
+                source.resolve("pom.xml"),
+                blocks.get(1)
+                        .text()
+                        .replace("/path/to/ngrid/features/target/repository", UserProject.REPOSITORY.toString()));
+        // The build is offline, so it needs the version of the plugin that the enclosing build has downloaded.
+        Path project = UserProject.build(
+                source, directory, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
+
+        assertThat(runJava(project, "target/dependency/*", program)).contains("shipping order-1\n");
+    }
+
+    private static String runJava(Path project, String classPath, String main) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return KarafNodes.run(new ProcessBuilder(java, "-cp", classPath, main).directory(project.toFile()));
     }
 }

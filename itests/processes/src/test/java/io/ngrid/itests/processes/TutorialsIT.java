@@ -51,5 +51,6 @@ class TutorialsIT {
         assertThat(output)
                 .withFailMessage("%s%nshould print:%n%s%nbut printed:%n%s", commands.text(), expected, output)
                 .matches(TutorialBlock.outputPattern(expected));
+        assertThat(output).doesNotContain("[WARNING]");
     }
 }
