@@ -705,7 +705,7 @@
                   <arg>-Xlint:deprecation,unchecked</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${ngrid.compiler.warnings} -Xep:NullAway:${ngrid.compiler.nullaway} -XepOpt:NullAway:AnnotatedPackages=io.ngrid,com.example -XepOpt:NullAway:ExcludedFieldAnnotations=org.osgi.service.component.annotations.Reference,org.osgi.service.component.annotations.Activate,org.apache.karaf.shell.api.action.lifecycle.Reference,org.apache.karaf.shell.api.action.Argument,org.apache.karaf.shell.api.action.Option</arg>
+                  <arg>-Xplugin:ErrorProne ${ngrid.compiler.warnings} -Xep:NullAway:${ngrid.compiler.nullaway} -XepOpt:NullAway:AnnotatedPackages=io.ngrid,com.example -XepOpt:NullAway:CustomInitializerAnnotations=org.osgi.service.component.annotations.Reference -XepOpt:NullAway:ExcludedFieldAnnotations=org.osgi.service.component.annotations.Reference,org.osgi.service.component.annotations.Activate,org.apache.karaf.shell.api.action.lifecycle.Reference,org.apache.karaf.shell.api.action.Argument,org.apache.karaf.shell.api.action.Option</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
