@@ -299,6 +299,11 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public void bundleUninstalled(String bundle) {
+        parts.management.consumers.bundleUninstalled(bundle);
+    }
+
+    @Override
     public void beginStoppingSingletons() {
         parts.locks.beginStoppingSingletons();
     }

@@ -18,6 +18,9 @@ public interface ListenerHost {
     /** Stops the singletons of a bundle, deletes its temporary queues, and notifies the holders of its locks, which are no longer renewed. */
     void closeLocks(String bundle);
 
+    /** Stops listing a bundle as a consumer, so that it does not appear beside its replacement. */
+    void bundleUninstalled(String bundle);
+
     /** Tells all singletons to stop, and refuses new ones. Does not wait. */
     void beginStoppingSingletons();
 

@@ -27,6 +27,7 @@ public final class ConsumerMeter {
     final LatencyRecorder handling = new LatencyRecorder();
     private volatile long lastCallNanos;
     private volatile long waitEndNanos;
+    private volatile boolean uninstalled;
 
     /** Guarded by this, like all mutable fields of batches and handlings. */
     private @Nullable Handling newest;
@@ -57,7 +58,11 @@ public final class ConsumerMeter {
     /** A consumer that is blocked, or is working on an element for longer than the grace time, still counts. */
     synchronized boolean isActive(long now) {
         forgetExpired(now);
-        return now - lastCallNanos < GRACE_NANOS || now - waitEndNanos < 0 || newest != null;
+        return newest != null || (!uninstalled && (now - lastCallNanos < GRACE_NANOS || now - waitEndNanos < 0));
+    }
+
+    void bundleUninstalled() {
+        uninstalled = true;
     }
 
     long idleNanos(long now) {

@@ -42,6 +42,15 @@ public final class Consumers {
         meters.keySet().removeIf(key -> Names.isTemporary(key.queue()) && !exists.test(key.queue()));
     }
 
+    /** From now on, the bundle counts as a consumer only while it holds an element. */
+    public void bundleUninstalled(String bundle) {
+        meters.forEach((key, meter) -> {
+            if (key.bundle().equals(bundle)) {
+                meter.bundleUninstalled();
+            }
+        });
+    }
+
     /** Lists the active consumers, and discards those that have been idle for ten minutes. */
     public List<ConsumerReport> report(String node, long now) {
         meters.values().removeIf(meter -> !meter.isActive(now) && meter.idleNanos(now) > RETENTION_NANOS);

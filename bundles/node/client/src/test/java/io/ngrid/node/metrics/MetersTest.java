@@ -64,6 +64,21 @@ class MetersTest {
     }
 
     @Test
+    void uninstalledBundleCountsOnlyWhileItHoldsAnElement() {
+        Consumers consumers = new Consumers();
+        ConsumerMeter old = consumers.of("q", "shop [1]", () -> 0).get();
+        consumers.of("q", "shop [2]", () -> 0).get().called(0, 0);
+        old.called(0, 30 * SECOND);
+        ConsumerMeter.Handling handling = old.received(0, 30 * SECOND).delivered(1);
+        consumers.bundleUninstalled("shop [1]");
+        assertThat(consumers.report("n", SECOND)).hasSize(2);
+        handling.end(SECOND, true);
+        assertThat(consumers.report("n", SECOND))
+                .extracting(ConsumerReport::bundle)
+                .containsExactly("shop [2]");
+    }
+
+    @Test
     void reportIsBounded() {
         Consumers consumers = new Consumers();
         assertThat(IntStream.rangeClosed(0, Consumers.MAX_REPORTED)

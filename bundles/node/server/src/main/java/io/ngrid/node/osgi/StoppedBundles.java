@@ -52,6 +52,8 @@ public final class StoppedBundles implements SynchronousBundleListener {
             if (event.getType() == BundleEvent.STOPPED) {
                 host.closeListeners(type -> bundle.equals(FrameworkUtil.getBundle(type)));
                 host.closeLocks(NodeServiceFactory.nameOf(bundle));
+            } else if (event.getType() == BundleEvent.UNINSTALLED) {
+                host.bundleUninstalled(NodeServiceFactory.nameOf(bundle));
             } else if (event.getType() == BundleEvent.STOPPING && bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
                 host.beginStoppingSingletons();
                 host.workers().closeAll(); // concurrently, rather than one bundle at a time
