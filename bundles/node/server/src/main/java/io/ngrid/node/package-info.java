@@ -1,5 +1,5 @@
 /** Entry points for running a node, and for restoring and exporting its data, in plain Java. */
-@Export
+@Export(attribute = "exclude:=NodeInternals")
 @Version("0.1.0")
 @NullMarked
 package io.ngrid.node;
