@@ -605,6 +605,39 @@
       </modules>
     </profile>
     <profile>
+      <!-- Tests use file names beyond ASCII, which a JVM on Linux rejects in the POSIX locale. -->
+      <id>utf-8-locale</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <environmentVariables>
+                  <LC_ALL>C.UTF-8</LC_ALL>
+                </environmentVariables>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <environmentVariables>
+                  <LC_ALL>C.UTF-8</LC_ALL>
+                </environmentVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- Adds the slow tests and Error Prone's warnings. .ci/run uses it. -->
       <id>ci</id>
       <properties>
