@@ -1,5 +1,7 @@
 package io.ngrid.spi.callback;
 
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.util.concurrent.TimeUnit;
 
 /** Creates and joins the threads of this package. */
@@ -13,8 +15,11 @@ final class Threads {
 
     private Threads() {}
 
+    /** Before JDK 24, a thread refers to the class loaders of all callers that created it, unless it is created as a privileged action. */
+    @SuppressWarnings("removal")
     static Thread daemon(String name, Runnable body) {
-        Thread thread = new Thread(null, body, name, 0, false);
+        PrivilegedAction<Thread> creation = () -> new Thread(null, body, name, 0, false);
+        Thread thread = Runtime.version().feature() < 24 ? AccessController.doPrivileged(creation) : creation.run();
         thread.setDaemon(true);
         return thread;
     }

@@ -2,10 +2,15 @@ package io.ngrid.spi.callback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.lang.ref.WeakReference;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -79,5 +84,33 @@ class TaskTimerTest {
                 }))
                 .isInstanceOf(OutOfMemoryError.class);
         assertThat(runs).hasValue(3);
+    }
+
+    @Test
+    void threadDoesNotRetainTheBundleThatStartedIt() throws Exception {
+        WeakReference<ClassLoader> bundle = runInBundle(() -> timer.repeat(TimeUnit.HOURS.toNanos(1), done::countDown));
+        awaitDone();
+        await().atMost(1, TimeUnit.MINUTES).until(() -> {
+            System.gc();
+            return bundle.refersTo(null);
+        });
+    }
+
+    private static WeakReference<ClassLoader> runInBundle(Runnable call) throws Exception {
+        URL[] classes = {Caller.class.getProtectionDomain().getCodeSource().getLocation()};
+        try (URLClassLoader loader = new URLClassLoader(classes, null)) {
+            ((Executor) loader.loadClass(Caller.class.getName())
+                            .getConstructor()
+                            .newInstance())
+                    .execute(call);
+            return new WeakReference<>(loader);
+        }
+    }
+
+    public static final class Caller implements Executor {
+        @Override
+        public void execute(Runnable call) {
+            call.run();
+        }
     }
 }
