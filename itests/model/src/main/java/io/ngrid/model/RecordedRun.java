@@ -87,4 +87,13 @@ record RecordedRun(
     Map<String, Long> kinds() {
         return steps.stream().collect(Collectors.groupingBy(Steps::name, TreeMap::new, Collectors.counting()));
     }
+
+    /** The run up to some steps after the first of a kind. TLC needs more time for each step as the logs grow. */
+    RecordedRun endingAfter(String kind, int further) {
+        int count = steps.stream().map(Steps::name).toList().indexOf(kind) + 1 + further;
+        return count >= steps.size()
+                ? this
+                : new RecordedRun(
+                        seed, nodes, quorum, highestEpoch, steps.subList(0, count), "the step limit", violation);
+    }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 final class Replay {
     private static final Pattern PRINTED =
             Pattern.compile("\"(accepted|broken|rejected) (\\d+)(?: (\\d+) has (.*))?\"");
-    private static final long LIMIT_SECONDS = 300;
+    private static final long LIMIT_SECONDS = 1_800;
     private static final int STEPS_SHOWN = 8;
 
     private final Tlc tlc;
@@ -69,7 +69,11 @@ final class Replay {
                 return parse(run, matcher);
             }
         }
-        return new Result(run, false, 0, "TLC printed no result:\n" + String.join("\n", output.lines()));
+        return new Result(
+                run,
+                false,
+                0,
+                "TLC printed no result within " + LIMIT_SECONDS + " s:\n" + String.join("\n", output.lines()));
     }
 
     private static Result parse(RecordedRun run, Matcher printed) {

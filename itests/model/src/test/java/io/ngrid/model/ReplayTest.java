@@ -47,7 +47,8 @@ class ReplayTest {
                 .filter(candidate ->
                         candidate.violation() != null || candidate.kinds().containsKey("install"))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("none of these seeds installs a snapshot"));
+                .orElseThrow(() -> new AssertionError("none of these seeds installs a snapshot"))
+                .endingAfter("install", 1_000);
         List<Replay.Result> results = new Replay(new Tlc(512)).validate(List.of(run));
         System.out.println(results + " " + run.kinds());
         assertThat(run.kinds()).containsKey("install");
