@@ -87,7 +87,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
                 .packageOf(BoundedCaches.class)
                 .header("Bundle-Activator", BoundedCaches.class.getName())
                 .writeTo(karafs.directory());
-        run("bundle:install -s " + bundle.toUri());
+        run("bundle:install -s " + bundle.toUri() + "; bundle:uninstall caches");
     }
 
     void awaitProbe() {

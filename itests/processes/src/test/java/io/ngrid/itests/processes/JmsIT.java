@@ -11,8 +11,11 @@ import jakarta.jms.JMSSecurityRuntimeException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.apache.qpid.jms.JmsConnectionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -250,10 +253,19 @@ class JmsIT {
     @Tag("full")
     @Order(Order.DEFAULT + 3)
     void uninstallingReleasesTheClassLoaders() throws IOException {
-        KARAF.emptyBoundedCaches();
-        eventually()
-                .untilAsserted(() -> assertThat(KARAF.jcmd("GC.class_histogram").lines())
+        try {
+            eventually().untilAsserted(() -> {
+                // In each attempt, because the JVM keeps a soft reference while an idle thread still refers to the same
+                // object.
+                KARAF.emptyBoundedCaches();
+                assertThat(KARAF.jcmd("GC.class_histogram").lines())
                         .filteredOn(line -> line.contains("org.apache.qpid."))
-                        .isEmpty());
+                        .isEmpty();
+            });
+        } catch (ConditionTimeoutException e) {
+            Path dump = Path.of("target/jms-class-loaders.hprof").toAbsolutePath();
+            Files.deleteIfExists(dump);
+            throw new AssertionError("a class loader is retained. " + KARAF.jcmd("GC.heap_dump " + dump), e);
+        }
     }
 }
