@@ -155,7 +155,8 @@ class DistributionIT {
                 .addAll(List.of("-genkeypair -keyalg EC -dname CN=ngrid.example.com -storepass secret".split(" ")));
         KarafNodes.run(keytool);
         int port = Ports.free(1)[0];
-        karaf.edit(
+        KarafNodes.reconfigure(
+                karaf,
                 "org.apache.felix.http.cfg",
                 Map.of(
                         "org.apache.felix.http.enable", "false",

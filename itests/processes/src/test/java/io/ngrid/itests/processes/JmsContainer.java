@@ -3,6 +3,7 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.demo.KarafInstance;
 import io.ngrid.itests.caches.BoundedCaches;
 import io.ngrid.itests.jms.JmsProbe;
 import io.ngrid.itests.watcher.Watcher;
@@ -30,7 +31,8 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
     public void beforeAll(ExtensionContext context) throws IOException {
         karafs.beforeEach(context);
         karaf = new ShopContainer(karafs.stock("node-1"));
-        edit(
+        KarafInstance instance = karaf.karaf();
+        instance.edit(
                 "org.ops4j.pax.url.mvn.cfg",
                 Map.of(
                         "org.ops4j.pax.url.mvn.localRepository",
@@ -46,10 +48,10 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         Files.writeString(
                 file("etc/io.ngrid.queue-letters.cfg"),
                 JmsPage.blocks("properties").get(0));
-        edit("io.ngrid.node.cfg", Map.of("port", "" + Ports.free(1)[0], "operation.timeout", "2m"));
-        edit("io.ngrid.amqp.cfg", Map.of("port", "" + amqpPort, "role.shop.send", "letters"));
-        edit("io.ngrid.jms.cfg", Map.of("jms.deserializationPolicy.allowList", "java.lang, io.ngrid.itests"));
-        karaf.karaf().start();
+        instance.edit("io.ngrid.node.cfg", Map.of("port", "" + Ports.free(1)[0], "operation.timeout", "2m"));
+        instance.edit("io.ngrid.amqp.cfg", Map.of("port", "" + amqpPort, "role.shop.send", "letters"));
+        instance.edit("io.ngrid.jms.cfg", Map.of("jms.deserializationPolicy.allowList", "java.lang, io.ngrid.itests"));
+        instance.start();
         probe = new TestBundle("probe").packageOf(JmsProbe.class).writeTo(karafs.directory());
         example = JmsPage.bundle(karafs.directory());
         Path watcher = new TestBundle("watcher")
@@ -99,7 +101,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
     }
 
     void edit(String file, Map<String, String> values) throws IOException {
-        karaf.karaf().edit(file, values);
+        KarafNodes.reconfigure(karaf.karaf(), file, values);
     }
 
     String run(String command) {

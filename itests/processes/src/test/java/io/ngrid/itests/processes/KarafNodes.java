@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,27 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
                 .until(
                         () -> shell(instance, "kar:list; feature:list -i; service:list BootFinished"),
                         output -> output.contains("[org.apache.karaf.features.BootFinished]"));
+    }
+
+    /**
+     * Edits a file of a running Karaf. Karaf writes each configuration back to its file after reading it, and would
+     * overwrite an edit made in between. This method therefore waits until those writes are complete.
+     */
+    static void reconfigure(KarafInstance instance, String file, Map<String, String> values) throws IOException {
+        // Files of one scan are read in any order, so only the second marker is certain to follow all earlier changes.
+        awaitWriteBack(instance);
+        awaitWriteBack(instance);
+        instance.edit(file, values);
+    }
+
+    /** Karaf writes configurations back on one thread, in the order in which it has read them. */
+    private static void awaitWriteBack(KarafInstance instance) throws IOException {
+        FileTime unwritten = FileTime.fromMillis(0);
+        Path draft = Files.writeString(Files.createTempFile(instance.base(), "marker", ".cfg"), "key = value\n");
+        Path marker = instance.base().resolve("etc").resolve(draft.getFileName());
+        Files.move(Files.setLastModifiedTime(draft, unwritten), marker);
+        await(instance.nodeId() + " has written back " + marker)
+                .until(() -> !Files.getLastModifiedTime(marker).equals(unwritten));
     }
 
     /** Unpacks the distribution's archive, as a user would. */

@@ -54,7 +54,7 @@ class StockKarafsIT {
             String install = "kar:install file:" + System.getProperty("ngrid.kar") + "; feature:install ngrid";
             KarafNodes.awaitBoot(instance);
             assertThat(KarafNodes.shell(instance, install)).isBlank();
-            instance.edit(FILE, Map.of("port", "" + ports[i]));
+            KarafNodes.reconfigure(instance, FILE, Map.of("port", "" + ports[i]));
             String address = "127.0.0.1:" + ports[i];
             await().atMost(LONG)
                     .until(
@@ -66,7 +66,7 @@ class StockKarafsIT {
                 .mapToObj(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(", "));
         for (KarafInstance instance : instances) {
-            instance.edit(FILE, Map.of("node.id", instance.nodeId(), "peers", peers));
+            KarafNodes.reconfigure(instance, FILE, Map.of("node.id", instance.nodeId(), "peers", peers));
         }
         List<NodeProbe> probes = instances.stream().map(NodeProbe::new).toList();
         await().atMost(LONG)
