@@ -81,8 +81,13 @@ final class Incarnation {
         return state;
     }
 
-    /** Advances log time while the workers are paused, so that their leases do not expire by chance. */
-    void advance(long nanos) {
+    /**
+     * Advances log time while the workers are paused, so that their leases do not expire by chance. It stops at each
+     * deadline, so that an element is ready between the end of its delay and the end of its TTL, for example.
+     *
+     * @param betweenSteps throws to end the advance early
+     */
+    void advance(long nanos, Runnable betweenSteps) {
         boolean drains = Delivery.current().isEmpty(); // a handler would wait for itself
         try {
             if (drains) {
@@ -94,15 +99,26 @@ final class Incarnation {
                 List<Action> renewals = renewals(state, covered);
                 renewals.forEach(this::write);
                 long step = renewals.isEmpty() ? left : covered;
+                if (drains) { // a running worker would receive at each stop, and lose the lease in the next step
+                    step = Math.min(step, nanosToNextDeadline());
+                }
                 time.add(step);
                 left -= step;
                 state = sync();
+                if (left > 0) {
+                    betweenSteps.run();
+                }
             }
         } finally {
             if (drains) {
                 internals.workers().resume();
             }
         }
+    }
+
+    private long nanosToNextDeadline() {
+        GridState state = state();
+        return Math.max(1, state.expiry().firstEffect() - state.time());
     }
 
     /** The renewals that the owners of locks and temporary queues would send during a step. */

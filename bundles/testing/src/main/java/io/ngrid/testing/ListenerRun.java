@@ -4,6 +4,8 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.node.client.queue.ClusterQueue;
@@ -12,7 +14,10 @@ import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,8 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a listener in a real worker until its queue is idle or empty. Used once. */
@@ -30,7 +33,10 @@ final class ListenerRun<E> implements DeliveryListener<E> {
     /** Ends a run whose retries never would, long before its timeout. */
     static final int MAX_DELIVERIES = 1_000;
 
-    private static final int MAX_CAUSES = 20;
+    private static final String PERIODIC_HINT =
+            "if the listener always offers another element, alternate advance and runUntilIdle";
+
+    private static final int MAX_CAUSES = 100;
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** A longer gap between two checks counts as this much, so that a breakpoint does not use up the timeout. */
@@ -81,14 +87,26 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         } catch (Exception | Error e) {
             lastException = e;
             // The worker would treat a failed assertion as a failed attempt, and the test would pass.
-            Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .limit(MAX_CAUSES)
-                    .filter(AssertionError.class::isInstance)
-                    .forEach(cause -> failure.compareAndSet(null, (AssertionError) cause));
+            failure.compareAndSet(null, assertionIn(e));
             throw e;
         } finally {
             running.remove(Thread.currentThread());
         }
+    }
+
+    /** Searches the causes and suppressed exceptions, which can form a cycle. */
+    private static @Nullable AssertionError assertionIn(Throwable thrown) {
+        List<Throwable> found = new ArrayList<>(List.of(thrown));
+        for (int i = 0; i < Math.min(found.size(), MAX_CAUSES); i++) {
+            Throwable next = found.get(i);
+            if (next instanceof AssertionError assertion) {
+                return assertion;
+            } else if (next.getCause() != null) {
+                found.add(next.getCause());
+            }
+            Collections.addAll(found, next.getSuppressed());
+        }
+        return null;
     }
 
     void untilIdle() {
@@ -111,6 +129,9 @@ final class ListenerRun<E> implements DeliveryListener<E> {
                             + " the dead letters and the log have the cause");
                 }
             } while (!idle);
+        } catch (RuntimeException e) {
+            throwFailedAssertion();
+            throw e;
         }
     }
 
@@ -118,7 +139,7 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         return Reopening.lastTarget(queue) instanceof ClusterQueue<?> handle ? handle.failedDecodeProbes() : 0;
     }
 
-    void untilEmpty(Consumer<Duration> advance) {
+    void untilEmpty(ManualTime time) {
         while (true) {
             untilIdle();
             GridState state = node.state();
@@ -128,7 +149,11 @@ final class ListenerRun<E> implements DeliveryListener<E> {
             } else if (rest.isPaused()) {
                 throw error("cannot become empty, because it is paused");
             } else if (rest.available() == 0 && rest.deadline() != DeliveryRecord.NO_DEADLINE) {
-                advance.accept(Duration.ofNanos(Math.max(rest.deadline(), state.nextDeadline()) - state.time()));
+                long nanos = Math.max(rest.deadline(), state.nextDeadline()) - state.time();
+                if (nanos > time.remaining().toNanos()) {
+                    throw error("does not become empty within the limit of 100 years; " + PERIODIC_HINT);
+                }
+                node.advance(nanos, this::checkMayContinue);
             }
         }
     }
@@ -155,10 +180,17 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         return found;
     }
 
-    private void checkMayContinue() {
+    private void throwFailedAssertion() {
         AssertionError first = failure.get();
         if (first != null) {
             throw first;
+        }
+    }
+
+    private void checkMayContinue() {
+        throwFailedAssertion();
+        if (node.node().state() == NodeState.CLOSED) {
+            throw new NodeClosedException("the node stopped while queue " + queue.name() + " was being processed");
         }
         if (Thread.currentThread().isInterrupted()) {
             throw error("was still being processed when the test was interrupted");
@@ -167,8 +199,8 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         spent = spent.plusNanos(Math.min(now - lastCheckNanos, MAX_GAP_NANOS));
         lastCheckNanos = now;
         if (spent.compareTo(timeout) > 0) {
-            throw error("still has work after " + timeout.toMillis()
-                    + " ms of real time; if the listener needs longer, call setRunTimeout");
+            throw error("still has work after " + timeout.toMillis() + " ms of real time; " + PERIODIC_HINT
+                    + "; if it needs longer, call setRunTimeout");
         }
     }
 

@@ -13,6 +13,7 @@ import io.ngrid.spi.replication.ReplicationEvent;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.replication.ReplicationView;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -26,6 +27,7 @@ import java.util.random.RandomGenerator;
  * core derives from its clock. Only that core gets this clock; the node's timeouts continue in real time.
  */
 final class ManualTime implements ReplicationFactory, InstantSource {
+    private static final Duration MAX_TIME = Duration.ofDays(36_500);
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ReplicationFactory cores = new CoreReplicationFactory();
@@ -34,6 +36,11 @@ final class ManualTime implements ReplicationFactory, InstantSource {
 
     long nanos() {
         return nanos.get();
+    }
+
+    /** How far time can still advance. */
+    Duration remaining() {
+        return MAX_TIME.minusNanos(nanos());
     }
 
     /** The state sees the new time with the next entry. */

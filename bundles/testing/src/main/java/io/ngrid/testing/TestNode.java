@@ -30,12 +30,14 @@ import java.util.function.Consumer;
  * listener from one thread at a time.
  */
 public final class TestNode implements AutoCloseable {
-    private static final Duration MAX_TIME = Duration.ofDays(36_500);
-
     private final NGridConfig config;
     private final HeapDisk disk = new HeapDisk();
     private final ManualTime time = new ManualTime();
     private final NGridNode node;
+
+    /** JUnit can close the node while the thread of a test that has timed out still restarts it. */
+    private final Object lifecycle = new Object();
+
     private volatile Incarnation current;
     private volatile Duration runTimeout = Duration.ofMinutes(1);
     private volatile boolean closed;
@@ -45,7 +47,7 @@ public final class TestNode implements AutoCloseable {
         current = new Incarnation(config, disk, time);
         node = Reopening.node(() -> current.node());
         // No lease would expire in the grace period after the election [Q8].
-        current.advance(current.state().expiry().leaseGrace().end());
+        current.advance(current.state().expiry().leaseGrace().end(), () -> {});
     }
 
     /** Starts a node with the default configuration, and returns when it serves. */
@@ -129,13 +131,18 @@ public final class TestNode implements AutoCloseable {
      * it, or if a listener calls this method.
      *
      * @throws IllegalArgumentException if the duration is negative, or the total would exceed 100 years
+     * @throws AssertionError if an interrupt of the thread ends the advance early
      */
     public void advance(Duration duration) {
-        if (duration.isNegative() || duration.compareTo(MAX_TIME.minusNanos(time.nanos())) > 0) {
+        if (duration.isNegative() || duration.compareTo(time.remaining()) > 0) {
             throw new IllegalArgumentException(
                     "cannot advance by " + duration + ": time moves only forward, and by at most 100 years in total");
         }
-        open().advance(duration.toNanos());
+        open().advance(duration.toNanos(), () -> {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new AssertionError("the test was interrupted while advancing by " + duration);
+            }
+        });
     }
 
     /**
@@ -146,8 +153,10 @@ public final class TestNode implements AutoCloseable {
      */
     public void restart() {
         requireOutsideListener("restart");
-        open().node().close();
-        current = new Incarnation(config, disk, time);
+        synchronized (lifecycle) {
+            open().node().close();
+            current = new Incarnation(config, disk, time);
+        }
     }
 
     /** Like {@link #runUntilIdle(DistributedQueue, ConsumerSettings, QueueListener)}, with the default settings. */
@@ -178,12 +187,12 @@ public final class TestNode implements AutoCloseable {
      *
      * @return the time that has passed in the cluster
      * @throws AssertionError in the cases of {@link #runUntilIdle(DistributedQueue, ConsumerSettings, QueueListener)}, and if
-     *     the queue is paused with elements in it
+     *     the queue is paused with elements in it, or is not empty when time reaches its limit of 100 years
      */
     public <E> Duration runUntilEmpty(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
         long start = time.nanos();
-        run(queue, settings, listener).untilEmpty(this::advance);
+        run(queue, settings, listener).untilEmpty(time);
         return Duration.ofNanos(time.nanos() - start);
     }
 
@@ -221,7 +230,9 @@ public final class TestNode implements AutoCloseable {
     /** Stops the node and discards its data. Idempotent. */
     @Override
     public void close() {
-        closed = true;
+        synchronized (lifecycle) {
+            closed = true;
+        }
         current.node().close();
         disk.erase();
     }

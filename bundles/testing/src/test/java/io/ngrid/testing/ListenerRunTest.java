@@ -9,9 +9,12 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeldLock;
+import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueListener;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -200,5 +203,54 @@ class ListenerRunTest {
         assertThatThrownBy(() -> grid.runUntilEmpty(
                         queue, order -> CompletableFuture.failedFuture(error).join()))
                 .isSameAs(error);
+    }
+
+    @Test
+    void suppressedAssertionFailsTheTest() {
+        AssertionError error = new AssertionError("wrong order");
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> {
+                    IOException failure = new IOException("no carrier");
+                    failure.addSuppressed(error);
+                    throw new IllegalStateException(failure);
+                }))
+                .isSameAs(error);
+    }
+
+    @Test
+    void assertionTakesPrecedenceOverAFailureOfTheRun() {
+        AssertionError error = new AssertionError("wrong order");
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> {
+                    grid.node().deleteQueue("orders", true);
+                    throw error;
+                }))
+                .isSameAs(error);
+    }
+
+    @Test
+    void runEndsWithItsNode() {
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> grid.close()))
+                .isInstanceOf(NodeClosedException.class);
+    }
+
+    @Test
+    void periodicElementFailsAtTheLimitOfTime() {
+        grid.advance(Duration.ofDays(36_000));
+        assertThatThrownBy(() -> grid.runUntilEmpty(queue, order -> queue.offerDelayed(order, Duration.ofDays(200))))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("queue orders", "100 years", "runUntilIdle");
+    }
+
+    @Test
+    void timeoutEndsALongAdvance() throws InterruptedException {
+        Duration year = Duration.ofDays(365);
+        Instant due = grid.clock().instant().plus(year);
+        queue.clear();
+        queue.offerDelayed("a", year);
+        grid.setRunTimeout(Duration.ofMillis(200));
+        try (HeldLock lock = grid.node().lock("job").acquire()) {
+            assertThatThrownBy(() -> grid.runUntilEmpty(queue, seen::add)).hasMessageContaining("still has work");
+            assertThat(lock.isHeld()).isTrue();
+        }
+        assertThat(grid.clock().instant()).isBefore(due);
     }
 }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,5 +144,34 @@ class TestNodeTest {
         assertThat(mail).isEmpty();
         topic.publish("without a region");
         assertThat(mail).hasSize(1);
+    }
+
+    @Test
+    void closeDuringARestartLeavesNoNode() { // as when JUnit abandons the thread of a test that has timed out
+        NGridNode node = grid.node();
+        CompletableFuture<Void> stopping = new CompletableFuture<>();
+        CompletableFuture<Void> mayStop = new CompletableFuture<>();
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        var unused = node.singleton("job", new ClusterSingleton() {
+            @Override
+            public void start(HeldLock lock) {
+                started.complete(null);
+            }
+
+            @Override
+            public void stop() {
+                stopping.complete(null);
+                mayStop.join();
+            }
+        });
+        started.join();
+        CompletableFuture<Void> restart = CompletableFuture.runAsync(grid::restart);
+        stopping.join();
+        Thread closer = new Thread(grid::close);
+        closer.start();
+        await().until(() -> closer.getState() != Thread.State.RUNNABLE);
+        mayStop.complete(null);
+        await().until(() -> restart.isDone() && !closer.isAlive());
+        assertThat(node.state()).isEqualTo(NodeState.CLOSED);
     }
 }

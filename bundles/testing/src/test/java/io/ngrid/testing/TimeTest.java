@@ -2,6 +2,7 @@ package io.ngrid.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.ClusterSingleton;
@@ -203,5 +204,35 @@ class TimeTest {
         assertThat(lock.tryAcquire()).isEmpty();
         grid.advance(SECOND);
         lock.tryAcquire().orElseThrow().close();
+    }
+
+    @Test
+    void deadlineWithinAnAdvanceTakesEffectAtItsOwnTime() throws InterruptedException {
+        DistributedQueue<String> once = grid.queue(
+                QueueSettings.of("once", "string").with(DeliverySettings.UNSET.withMaxDeliveries(1)), Codecs.string());
+        once.add("a");
+        assertThat(once.receive(Duration.ZERO, Duration.ofMinutes(1))).isPresent();
+        grid.advance(HOUR);
+        assertThat(once.deadLetters(0, 1).get(0).age()).hasMinutes(59);
+    }
+
+    @Test
+    void waitingCallGetsAnElementThatExpiresLaterInTheAdvance() {
+        var waiting = queue.receiveAsync(1, HOUR, HOUR);
+        queue.offer("a", OfferOptions.NONE.withDelay(SECOND).withTimeToLive(Duration.ofMinutes(1)));
+        grid.advance(Duration.ofMinutes(2));
+        await().until(waiting::isDone);
+        assertThat(waiting.join()).hasSize(1);
+    }
+
+    @Test
+    void interruptEndsALongAdvance() throws InterruptedException {
+        try (HeldLock lock = grid.node().lock("job").acquire()) {
+            Thread.currentThread().interrupt();
+            Throwable thrown = catchThrowable(() -> grid.advance(Duration.ofDays(30)));
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(thrown).isInstanceOf(AssertionError.class).hasMessageContaining("interrupted");
+            assertThat(lock.isHeld()).isTrue();
+        }
     }
 }
