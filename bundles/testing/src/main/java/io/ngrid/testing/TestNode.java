@@ -95,7 +95,27 @@ public final class TestNode implements AutoCloseable {
      * @throws ConfigurationException if the file is invalid, contains a variable, or names another codec or other classes
      */
     public <E> DistributedQueue<E> queue(Path file, Codec<E> codec) {
-        return created(QueueFiles.open(node, file, codec));
+        return created(ConfigFiles.queue(node, file, codec));
+    }
+
+    /** Opens a topic, and creates it if it does not exist. */
+    public <E> DistributedTopic<E> topic(String name, Codec<E> codec) {
+        return created(node.topic(name, codec));
+    }
+
+    /** Like {@link #queue(Path, Codec)}, for an {@code io.ngrid.topic-*.cfg} file. */
+    public <E> DistributedTopic<E> topic(Path file, Codec<E> codec) {
+        return created(ConfigFiles.topic(node, file, codec));
+    }
+
+    /** Opens a map, and creates it if it does not exist. */
+    public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
+        return created(node.map(name, keys, values));
+    }
+
+    /** Like {@link #queue(Path, Codec)}, for an {@code io.ngrid.map-*.cfg} file. */
+    public <K, V> DistributedMap<K, V> map(Path file, Codec<K> keys, Codec<V> values) {
+        return created(ConfigFiles.map(node, file, keys, values));
     }
 
     /** Otherwise the first call on any handle would create the queue, with the settings of that handle. */
@@ -104,16 +124,12 @@ public final class TestNode implements AutoCloseable {
         return queue;
     }
 
-    /** Opens a topic, and creates it if it does not exist. */
-    public <E> DistributedTopic<E> topic(String name, Codec<E> codec) {
-        DistributedTopic<E> topic = node.topic(name, codec);
+    private static <E> DistributedTopic<E> created(DistributedTopic<E> topic) {
         var unused = topic.subscriptions();
         return topic;
     }
 
-    /** Opens a map, and creates it if it does not exist. */
-    public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
-        DistributedMap<K, V> map = node.map(name, keys, values);
+    private static <K, V> DistributedMap<K, V> created(DistributedMap<K, V> map) {
         var unused = map.size();
         return map;
     }
@@ -126,9 +142,9 @@ public final class TestNode implements AutoCloseable {
     /**
      * Advances the cluster's time, and returns when every delay, TTL and lease that has ended has taken effect.
      *
-     * <p>Running workers finish their current elements first, and handle none until this method returns. Locks,
-     * singletons and temporary queues stay with their owners. The lease of a delivery is not renewed if the test holds
-     * it, or if a listener calls this method.
+     * <p>Running workers first get their {@code shutdownGrace} to finish their current elements, and handle no others
+     * until this method returns. Locks, singletons and temporary queues stay with their owners. The lease of a delivery
+     * is not renewed if the test holds it, or if a listener calls this method.
      *
      * @throws IllegalArgumentException if the duration is negative, or the total would exceed 100 years
      * @throws AssertionError if an interrupt of the thread ends the advance early

@@ -15,9 +15,11 @@ import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.TopicSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -120,6 +122,31 @@ class TestNodeTest {
         DistributedQueue<Order> queue = open("topic = news");
         topic.publish(new Order(1));
         assertThat(queue).containsExactly(new Order(1));
+    }
+
+    @Test
+    void usesTheFilesOfAMapAndATopic() throws IOException {
+        String classes = "classes = old.Order = " + Order.class.getName();
+        Path mapFile = Files.writeString(
+                directory.resolve("map.cfg"), "name = last\nttl = 1m\nvalue.codec = kryo\nvalue." + classes);
+        Path topicFile = Files.writeString(
+                directory.resolve("topic.cfg"), "name = news\ndedup.window = 1h\ncodec = kryo\n" + classes);
+        DistributedMap<String, Order> map = grid.map(mapFile, Codecs.string(), ORDERS);
+        DistributedTopic<Order> topic = grid.topic(topicFile, ORDERS);
+        DistributedQueue<Order> mail = topic.subscribe("mail", HeaderFilter.ALL);
+
+        map.put("ann", new Order(1));
+        topic.publish(new Order(2));
+        grid.restart();
+        assertThat(map.get("ann")).isEqualTo(new Order(1));
+        assertThat(mail).containsExactly(new Order(2));
+        grid.advance(Duration.ofSeconds(61));
+        assertThat(map.get("ann")).isNull();
+        assertThat(grid.node().topics()).extracting(TopicSettings::dedupWindow).containsExactly(Duration.ofHours(1));
+
+        assertThatThrownBy(() -> grid.map(mapFile, Codecs.bytes(), ORDERS))
+                .hasMessageContainingAll("map.cfg", "key.codec string", "bytes");
+        assertThatThrownBy(() -> grid.topic(topicFile, Codecs.string())).hasMessageContaining("topic.cfg");
     }
 
     @Test
