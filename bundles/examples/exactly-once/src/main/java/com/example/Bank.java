@@ -49,7 +49,8 @@ public class Bank {
             };
             QueueConsumer consumer =
                     payments.consume(ConsumerSettings.DEFAULT.withLease(Duration.ofSeconds(3)), crashing);
-            while (payments.remainingCapacity() < 100) { // unlike size(), this counts leased elements
+            // Wait until the queue is empty. Unlike size(), the remaining capacity counts leased elements.
+            while (payments.remainingCapacity() < 100) {
                 Thread.sleep(100);
             }
             consumer.close();
