@@ -71,6 +71,11 @@ final class HeapDisk implements Disk {
         entries.remove(path);
     }
 
+    /** Removes the clock that a node saves to measure its downtime. The node then counts none. */
+    synchronized void deleteSavedClock() {
+        entries.remove("group-0/clock");
+    }
+
     /** Frees the memory of all files. */
     synchronized void erase() {
         entries.values().forEach(entry -> entry.ifPresent(file -> file.truncate(0)));

@@ -171,6 +171,7 @@ public final class TestNode implements AutoCloseable {
         requireOutsideListener("restart");
         synchronized (lifecycle) {
             open().node().close();
+            disk.deleteSavedClock(); // it follows real time, so the node would warn that its clocks disagree
             current = new Incarnation(config, disk, time);
         }
     }

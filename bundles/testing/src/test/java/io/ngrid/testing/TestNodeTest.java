@@ -1,5 +1,6 @@
 package io.ngrid.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +17,9 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.TopicSettings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,6 +102,22 @@ class TestNodeTest {
                 .noneMatch(thread -> thread.getName().contains("tidy")));
         assertThat(directory).isEmptyDirectory();
         assertThatThrownBy(other::restart).isInstanceOf(NodeClosedException.class);
+    }
+
+    @Test
+    void restartLogsNoWarning() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream original = System.err;
+        System.setErr(new PrintStream(log, true, UTF_8));
+        try {
+            grid.queue("orders", Codecs.string()).offerDelayed("later", Duration.ofDays(100));
+            grid.restart();
+            grid.advance(Duration.ofDays(40));
+            grid.restart();
+        } finally {
+            System.setErr(original);
+        }
+        assertThat(log.toString(UTF_8)).doesNotContain("WARN");
     }
 
     @Test
