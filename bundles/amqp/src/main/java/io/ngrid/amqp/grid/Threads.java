@@ -31,11 +31,20 @@ public final class Threads {
     private static ThreadFactory factory(String job) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
-            Thread thread = new Thread(task, "ngrid-amqp-" + job + "-" + count.incrementAndGet());
+            Thread thread = new Thread(() -> run(task), "ngrid-amqp-" + job + "-" + count.incrementAndGet());
             thread.setDaemon(true);
             thread.setContextClassLoader(Threads.class.getClassLoader());
             return thread;
         };
+    }
+
+    /** Felix can keep a terminated thread that once loaded another bundle's class, and with it this bundle's class loader. */
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } finally {
+            Thread.currentThread().setContextClassLoader(null);
+        }
     }
 
     /**

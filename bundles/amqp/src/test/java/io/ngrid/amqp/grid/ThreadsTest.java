@@ -1,0 +1,20 @@
+package io.ngrid.amqp.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.ExecutorService;
+import org.junit.jupiter.api.Test;
+
+class ThreadsTest {
+    @Test
+    void terminatedThreadDoesNotRetainTheBundle() throws Exception {
+        ExecutorService pool = Threads.pool("test", 1);
+        Thread thread = pool.submit(Thread::currentThread).get();
+        assertThat(thread.getContextClassLoader()).isSameAs(Threads.class.getClassLoader());
+
+        pool.shutdown();
+        thread.join();
+
+        assertThat(thread.getContextClassLoader()).isNull();
+    }
+}
