@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.ngrid.api.Durability;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.FrozenBodies;
+import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.node.NodeStorage;
 import io.ngrid.testkit.Loss;
@@ -113,6 +114,9 @@ class CheckpointTest {
         model.group.checkpoints().write(model.freeze(), out -> out.writeInt(0), model.liveBodies());
         disk.failForce(path -> path.equals("group-0"), 1);
         assertThatThrownBy(() -> model.group.saveHistories(List.of())).isInstanceOf(StorageException.class);
+        // The fault is over, so a second fsync of the directory would succeed.
+        assertThatThrownBy(() -> model.group.saveHistories(List.of())).isInstanceOf(StorageException.class);
+        assertThatThrownBy(() -> model.group.saveClock(SavedClock.NONE)).isInstanceOf(StorageException.class);
         assertThatThrownBy(() -> model.group.checkpoints().publish())
                 .hasMessageContaining("stopped after an earlier failure");
     }

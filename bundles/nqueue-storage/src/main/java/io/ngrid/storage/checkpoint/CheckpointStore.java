@@ -331,7 +331,8 @@ public final class CheckpointStore implements Checkpoints {
         }
     }
 
-    private void checkFailure() {
+    /** Throws after a failed fsync of a checkpoint, or of a file in the same directory, which must not be synced again [D1]. */
+    public void checkFailure() {
         if (failure != null) {
             throw StorageFailures.stopped("checkpointing", failure);
         }

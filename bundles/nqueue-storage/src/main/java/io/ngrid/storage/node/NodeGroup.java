@@ -167,6 +167,7 @@ public final class NodeGroup implements Group {
 
     @Override
     public void saveHistories(List<StorageHistories.Known> known) {
+        checkpoints.checkFailure();
         try {
             HistoriesFile.write(disk, DIRECTORY, known);
         } catch (IOException e) {
@@ -184,6 +185,7 @@ public final class NodeGroup implements Group {
 
     @Override
     public void saveClock(SavedClock clock) {
+        checkpoints.checkFailure();
         try {
             ClockFile.write(disk, clock);
         } catch (IOException e) {
