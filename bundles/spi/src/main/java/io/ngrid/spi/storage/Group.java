@@ -25,7 +25,7 @@ public interface Group extends AutoCloseable {
      *
      * @param known the histories
      * @throws UnfinishedException if there is no space
-     * @throws StorageException if an fsync failed [D1]
+     * @throws StorageException if this or an earlier fsync failed [D1]
      */
     void saveHistories(List<StorageHistories.Known> known);
 
@@ -41,7 +41,7 @@ public interface Group extends AutoCloseable {
      *
      * @param clock the clock
      * @throws UnfinishedException if it could not be written; the previous one is still valid
-     * @throws StorageException if an fsync failed [D1]
+     * @throws StorageException if this or an earlier fsync failed [D1]
      */
     void saveClock(SavedClock clock);
 
