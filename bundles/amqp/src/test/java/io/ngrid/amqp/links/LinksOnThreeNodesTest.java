@@ -8,6 +8,8 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.Handback;
 import io.ngrid.api.QueueElement;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -64,11 +66,23 @@ class LinksOnThreeNodesTest extends LinksFixture {
                 received.add(message);
             });
         }
-        for (String text : numbers(0, 100)) {
+        for (String text : numbers(0, 36)) {
+            // Only waiting consumers take turns: a new receive takes a ready element at once [S5].
+            await().until(() -> waiters(1) == 2 && waiters(2) == 1 && waiters(3) == 1);
             queue.add(text);
             assertThat(received.poll(HANG, TimeUnit.MILLISECONDS)).isNotNull();
         }
-        assertThat(counts).allMatch(count -> count.get() >= 8);
+        // Each node gets a third. The margin allows for an election, which restarts the rotation.
+        assertThat(counts.subList(0, 2)).allMatch(count -> Math.abs(count.get() - 6) <= 2);
+        assertThat(counts.subList(2, 4)).allMatch(count -> Math.abs(count.get() - 12) <= 2);
+    }
+
+    private long waiters(int node) {
+        return ((NodeView) cluster.node(node))
+                .statusNow().queues().stream()
+                        .filter(view -> view.name().equals(name))
+                        .mapToLong(NodeStatus.QueueView::waiters)
+                        .sum();
     }
 
     @Test
