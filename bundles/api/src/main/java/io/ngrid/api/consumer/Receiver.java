@@ -28,8 +28,15 @@ record Receiver<E>(
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
     private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
 
+    /**
+     * Karaf starts a feature's bundles before it reads the feature's files, so a worker can start just before its queue is
+     * declared. With the backoff, this many failures last about 6 s.
+     */
+    static final int QUIET_FAILURES_AT_START = 6;
+
     void run(ConsumerThread thread) {
         int failures = 0;
+        boolean starting = true;
         while (!thread.isRetired()) {
             try {
                 if (failures > 0
@@ -42,12 +49,14 @@ record Receiver<E>(
                 }
                 thread.setBusy(true);
                 try {
-                    fillBuffer(thread, wanted);
+                    // A receive that waits on an empty queue would delay the report of the recovery.
+                    fillBuffer(thread, wanted, failures > 0 ? Duration.ZERO : RECEIVE_TIMEOUT);
                 } finally {
                     thread.setBusy(false);
                 }
                 outageLog.recovered();
                 failures = 0;
+                starting = false;
             } catch (InterruptedException e) {
                 // A codec can also throw this, so only a closed buffer ends the loop.
             } catch (RuntimeException | Error e) {
@@ -57,18 +66,20 @@ record Receiver<E>(
                     closeConsumer.run();
                     return;
                 }
-                outageLog.failed("receive", e);
                 failures++;
+                if (!(starting && e instanceof ConfigurationException && failures <= QUIET_FAILURES_AT_START)) {
+                    outageLog.failed("receive", e);
+                }
             }
         }
     }
 
-    private void fillBuffer(ConsumerThread thread, int wanted) throws InterruptedException {
+    private void fillBuffer(ConsumerThread thread, int wanted, Duration wait) throws InterruptedException {
         while (leases.hasUnconfirmedReleases() && !buffer.isStopped()) {
             leases.confirmRelease();
         }
         long decodedBefore = thread.decodedBytes();
-        List<HeldDelivery<E>> held = receive(thread, wanted, RECEIVE_TIMEOUT);
+        List<HeldDelivery<E>> held = receive(thread, wanted, wait);
         try {
             long bytes = settings.autoPrefetch() ? thread.decodedBytes() - decodedBefore + metadataBytes(held) : 0;
             if (!buffer.add(held, bytes)) {

@@ -25,6 +25,7 @@ public final class FakeQueue {
     private final TreeMap<Long, String> delayed = new TreeMap<>();
     private final TreeMap<Long, FakeDelivery> leased = new TreeMap<>();
     private final TreeMap<Long, Integer> attempts = new TreeMap<>();
+    private final List<Duration> receiveWaits = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final List<RuntimeException> injectedFailures = new ArrayList<>();
     private final List<Runnable> acksInFlight = new ArrayList<>();
@@ -72,6 +73,11 @@ public final class FakeQueue {
     /** Keeps pipelined acknowledgements in flight until {@link #completeAcks}. */
     public synchronized void delayAcks() {
         delayingAcks = true;
+    }
+
+    /** Returns how long each receive that did not fail was prepared to wait. */
+    public synchronized List<Duration> receiveWaits() {
+        return List.copyOf(receiveWaits);
     }
 
     public synchronized int acksInFlight() {
@@ -134,6 +140,7 @@ public final class FakeQueue {
 
     private synchronized List<Delivery<String>> receive(int max, Duration wait) throws InterruptedException {
         throwInjectedFailure();
+        receiveWaits.add(wait);
         long end = System.nanoTime() + wait.toNanos();
         while (ready.isEmpty()) {
             long remainingMillis = (end - System.nanoTime()) / 1_000_000;
