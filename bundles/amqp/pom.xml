@@ -20,6 +20,10 @@
       <artifactId>ngrid-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-spi</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.qpid</groupId>
       <artifactId>protonj2</artifactId>
       <version>${protonj2.version}</version>

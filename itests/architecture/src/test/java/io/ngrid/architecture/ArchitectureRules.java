@@ -41,7 +41,7 @@ record ArchitectureRules(String base) {
             Map.entry("node", List.of("api", "spi")),
             Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it embeds copies of both
             Map.entry("json", List.of("api")),
-            Map.entry("amqp", List.of("api")),
+            Map.entry("amqp", List.of("api", "spi")),
             Map.entry("jms", List.of("api")),
             Map.entry("management", List.of("api", "spi")),
             Map.entry("shell", List.of("api", "spi")),

@@ -1,8 +1,8 @@
 package io.ngrid.architecture.planted.amqp;
 
-import io.ngrid.architecture.planted.spi.InvalidSpi;
+import io.ngrid.architecture.planted.node.InvalidNode;
 
 /** Has a dependency that is forbidden for amqp. */
 public class InvalidAmqp {
-    public InvalidSpi spi;
+    public InvalidNode node;
 }
