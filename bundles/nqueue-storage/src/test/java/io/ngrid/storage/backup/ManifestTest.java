@@ -10,6 +10,8 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Identity;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -30,18 +32,18 @@ class ManifestTest {
                 new TreeMap<>(java.util.Map.of("checkpoint-000000001416", HASH, file, HASH)));
     }
 
-    /** Replaces the checksum with a valid one. */
-    private static String withValidChecksum(String text) {
+    /** Replaces the checksum with a valid one. Uses the JDK directly, because existing backups fix the algorithm. */
+    private static String withValidChecksum(String text) throws NoSuchAlgorithmException {
         String lines = text.substring(0, text.lastIndexOf("# end "));
-        MessageDigest digest = Manifest.digest();
-        digest.update(lines.getBytes(StandardCharsets.UTF_8));
-        return lines + "# end " + Manifest.hex(digest) + "\n";
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(lines.getBytes(StandardCharsets.UTF_8));
+        return lines + "# end " + HexFormat.of().formatHex(hash) + "\n";
     }
 
     @Property(tries = 1_000)
-    void parsesOrCleanlyRejectsAnyText(@ForAll int at, @ForAll String inserted, @ForAll boolean validChecksum) {
+    void parsesOrCleanlyRejectsAnyText(@ForAll int at, @ForAll String inserted, @ForAll boolean validChecksum)
+            throws NoSuchAlgorithmException {
         String good = of("queues/1/1.seg").text();
-        assertThat(Manifest.parse("there", good).text()).isEqualTo(good);
+        assertThat(Manifest.parse("there", good).text()).isEqualTo(good).isEqualTo(withValidChecksum(good));
         int position = Math.floorMod(at, good.lastIndexOf("# end "));
         String bad = good.substring(0, position)
                 + inserted
