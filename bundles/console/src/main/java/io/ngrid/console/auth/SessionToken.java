@@ -1,9 +1,8 @@
 package io.ngrid.console.auth;
 
+import io.ngrid.spi.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
@@ -25,12 +24,7 @@ record SessionToken(String text) {
 
     /** The key of the session. */
     String digest() {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
-        }
+        return Digests.hex(text);
     }
 
     /** Must be called only once for a token, because the nonce is fixed. */

@@ -1,5 +1,6 @@
 package io.ngrid.storage.backup;
 
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
@@ -62,7 +63,7 @@ public final class BackupCheck {
         }
         try (DiskFile file = disk.open(name, false)) {
             long size = file.size();
-            MessageDigest digest = Manifest.digest();
+            MessageDigest digest = Digests.sha256();
             ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, size));
             for (long offset = 0; offset < size; offset += chunk.position()) {
                 if (file.read(chunk.clear(), offset) <= 0) {
@@ -70,7 +71,7 @@ public final class BackupCheck {
                 }
                 digest.update(chunk.array(), 0, chunk.position());
             }
-            boolean matches = Manifest.hex(digest).equals(expected);
+            boolean matches = Digests.hex(digest).equals(expected);
             return new FileCheck(
                     name,
                     content,

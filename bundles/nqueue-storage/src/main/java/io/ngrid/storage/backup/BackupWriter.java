@@ -1,5 +1,6 @@
 package io.ngrid.storage.backup;
 
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
@@ -139,7 +140,7 @@ public final class BackupWriter {
 
     /** Copies one file and returns its SHA-256. */
     private String copy(Disk disk, PinnedSnapshot.Part part, long position) throws IOException {
-        MessageDigest digest = Manifest.digest();
+        MessageDigest digest = Digests.sha256();
         try (DiskFile file = disk.open(part.name(), true)) {
             long forced = 0;
             for (long at = 0; at < part.length(); ) {
@@ -156,7 +157,7 @@ public final class BackupWriter {
             }
             StorageFailures.force(file, part.name());
         }
-        return Manifest.hex(digest);
+        return Digests.hex(digest);
     }
 
     private static void forceDirectories(Disk disk, String directory) throws IOException {

@@ -2,6 +2,7 @@ package io.ngrid.storage.backup;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.CorruptionException;
@@ -12,10 +13,7 @@ import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -55,24 +53,6 @@ public record Manifest(
     private static final Pattern FILE = Pattern.compile("([0-9a-f]{64}) {2}([A-Za-z0-9._/-]+)");
     private static final long MAX_BYTES = 64L << 20;
 
-    static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
-    }
-
-    static String hex(MessageDigest digest) {
-        return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static String hashOf(String text) {
-        MessageDigest digest = digest();
-        digest.update(text.getBytes(StandardCharsets.UTF_8));
-        return hex(digest);
-    }
-
     String text() {
         ClusterId id = identity.cluster();
         StringBuilder text = new StringBuilder(HEADER_PREFIX).append(FORMAT).append('\n');
@@ -98,7 +78,7 @@ public record Manifest(
         content.forEach(line -> text.append("# ").append(line).append('\n'));
         files.forEach(
                 (name, hash) -> text.append(hash).append("  ").append(name).append('\n'));
-        return text + FOOTER_PREFIX + hashOf(text.toString()) + '\n';
+        return text + FOOTER_PREFIX + Digests.hex(text.toString()) + '\n';
     }
 
     /** Writes and syncs the manifest, which completes the backup. */
@@ -138,7 +118,7 @@ public record Manifest(
                     + FORMAT + ": use a newer version");
         }
         int end = text.lastIndexOf(FOOTER_PREFIX);
-        if (end < 0 || !text.substring(end).equals(FOOTER_PREFIX + hashOf(text.substring(0, end)) + '\n')) {
+        if (end < 0 || !text.substring(end).equals(FOOTER_PREFIX + Digests.hex(text.substring(0, end)) + '\n')) {
             throw new CorruptionException(path, Math.max(0, end), "the file is truncated or modified");
         }
         Map<String, String> keys = new HashMap<>();

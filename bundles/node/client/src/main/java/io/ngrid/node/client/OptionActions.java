@@ -11,11 +11,14 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Slice;
+import io.ngrid.spi.Digests;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 
 /** Converts the API's options to actions. */
@@ -24,12 +27,17 @@ public final class OptionActions {
     public static final String PRIORITIES =
             "priorities, a time to live per element, attachments and omitted duplicates";
 
+    /** Every publication needs the digests of the same few selectors, which can be long. */
+    private static final Map<String, UUID> SELECTORS = Collections.synchronizedMap(new WeakHashMap<>());
+
     private OptionActions() {}
 
     public static QueueAction.OfferWith offer(String queue, byte[] payload, OfferOptions options) {
         Set<UUID> unmatched = options.unmatchedSelectors().isEmpty() || !Names.isTopic(queue)
                 ? Set.of()
-                : options.unmatchedSelectors().stream().map(Digests::ofSelector).collect(Collectors.toSet());
+                : options.unmatchedSelectors().stream()
+                        .map(text -> SELECTORS.computeIfAbsent(text, Digests::of))
+                        .collect(Collectors.toSet());
         QueueAction.OfferWith offer = new QueueAction.OfferWith(
                 queue,
                 Slice.of(Envelope.wrap(payload, options)),
