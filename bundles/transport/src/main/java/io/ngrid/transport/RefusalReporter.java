@@ -1,14 +1,11 @@
 package io.ngrid.transport;
 
+import io.ngrid.spi.callback.LogLimiter;
 import io.ngrid.spi.transport.Refusal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -17,12 +14,11 @@ import java.util.function.LongSupplier;
  * refusal is reported at most once a minute. I/O thread only.
  */
 final class RefusalReporter {
-    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
     static final int MAX_PER_MINUTE = 256;
 
     private final Consumer<Refusal> listener;
     private final LongSupplier clock;
-    private final Map<Key, Long> reported = new LinkedHashMap<>();
+    private final LogLimiter reported = new LogLimiter(MAX_PER_MINUTE);
 
     RefusalReporter(Consumer<Refusal> listener, LongSupplier clock) {
         this.listener = listener;
@@ -57,22 +53,9 @@ final class RefusalReporter {
      * @param refusal the refusal
      */
     void refused(String source, Refusal refusal) {
-        long now = clock.getAsLong();
-        Key key = Key.of(source, refusal);
-        Long last = reported.get(key);
-        if (last != null && now - last < REPEAT_NANOS) {
-            return;
+        if (reported.admit(Key.of(source, refusal), clock.getAsLong())) {
+            listener.accept(refusal);
         }
-        reported.remove(key); // moves it to the end of the eviction order
-        Iterator<Long> oldest = reported.values().iterator();
-        if (reported.size() == MAX_PER_MINUTE && now - oldest.next() < REPEAT_NANOS) {
-            return;
-        }
-        if (reported.size() == MAX_PER_MINUTE) {
-            oldest.remove();
-        }
-        reported.put(key, now);
-        listener.accept(refusal);
     }
 
     /** Clears the history, so that every refusal is reported again. */

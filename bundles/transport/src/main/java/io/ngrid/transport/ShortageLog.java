@@ -1,29 +1,24 @@
 package io.ngrid.transport;
 
 import io.ngrid.api.Printable;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import io.ngrid.spi.callback.LogLimiter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs operations that fail for lack of file descriptors or threads, each at most once a minute [D3]. Thread-safe. */
 final class ShortageLog {
     private static final Logger LOG = LoggerFactory.getLogger(ShortageLog.class);
-    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_OPERATIONS = 10;
 
     private final String node;
-    private final Map<String, Long> logged = new HashMap<>();
+    private final LogLimiter limiter = new LogLimiter(MAX_OPERATIONS);
 
     ShortageLog(String node) {
         this.node = node;
     }
 
-    synchronized void warn(String operation, Throwable failure, String limit) {
-        long now = System.nanoTime();
-        Long last = logged.get(operation);
-        if (last == null || now - last >= REPEAT_NANOS) {
-            logged.put(operation, now);
+    void warn(String operation, Throwable failure, String limit) {
+        if (limiter.admit(operation, System.nanoTime())) {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             LOG.warn(
                     "event=transport_shortage node={} cannot {}: {}; check {}; retrying",

@@ -3,8 +3,8 @@ package io.ngrid.node.loop;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.callback.LogLimiter;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +15,9 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerPayloadDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(PeerPayloadDecoder.class);
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodeId self;
-    private long loggedNanos;
+    private final LogLimiter limiter = new LogLimiter(1);
     private long dropped;
 
     PeerPayloadDecoder(NodeId self) {
@@ -31,14 +30,13 @@ final class PeerPayloadDecoder {
             return Optional.of(codec.apply(body));
         } catch (IllegalArgumentException e) {
             dropped++;
-            if (dropped == 1 || now - loggedNanos >= LOG_INTERVAL_NANOS) {
+            if (limiter.admit(now)) {
                 LOG.warn(
                         "node={} dropped_messages={}: cannot decode messages from peers, most recently from {}: {}",
                         self,
                         dropped,
                         from,
                         Printable.message(e.getMessage()));
-                loggedNanos = now;
             }
             return Optional.empty();
         }
