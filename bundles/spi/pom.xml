@@ -24,4 +24,83 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!--
+        The selector parser of Qpid JMS is copied into this jar under another package name, before the compiler runs. As a dependency, it
+        would bring a JMS API and a second Netty into users' builds, and conflict with their own version of the client.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>selector-parser</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.qpid</groupId>
+                  <artifactId>qpid-jms-client</artifactId>
+                  <version>${qpid-jms.jakarta.version}</version>
+                  <includes>org/apache/qpid/jms/selector/parser/*.class,org/apache/qpid/jms/selector/filter/*.class</includes>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/selector-parser</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.eclipse.transformer</groupId>
+        <artifactId>transformer-maven-plugin</artifactId>
+        <version>1.0.0</version>
+        <executions>
+          <execution>
+            <id>selector-parser</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>transform</goal>
+            </goals>
+            <configuration>
+              <transformDirectory>${project.build.directory}/selector-parser</transformDirectory>
+              <rules>
+                <renames>
+                  <rename>${project.basedir}/src/build/selector-packages.properties</rename>
+                </renames>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>selector-parser</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>${project.build.directory}/selector-parser</directory>
+                  <includes>
+                    <include>shaded/**</include>
+                  </includes>
+                </resource>
+              </resources>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

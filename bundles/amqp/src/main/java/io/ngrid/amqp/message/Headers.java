@@ -1,11 +1,14 @@
 package io.ngrid.amqp.message;
 
 import io.ngrid.api.Names;
+import io.ngrid.spi.selector.MessageIds;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -92,8 +95,8 @@ final class Headers {
         Map<String, String> properties = new LinkedHashMap<>();
         headers.forEach((name, value) -> {
             switch (name) {
-                case MESSAGE_ID -> fields.set(Section.MESSAGE_ID, MessageIds.encode(value));
-                case CORRELATION_ID -> fields.set(Section.CORRELATION_ID, MessageIds.encode(value));
+                case MESSAGE_ID -> fields.set(Section.MESSAGE_ID, encodeId(value));
+                case CORRELATION_ID -> fields.set(Section.CORRELATION_ID, encodeId(value));
                 case TYPE -> fields.set(Section.SUBJECT, Encoded.string(value));
                 case REPLY_TO -> fields.set(Section.REPLY_TO, Encoded.string(replyAddress(value)));
                 default -> properties.put(name, value);
@@ -102,6 +105,17 @@ final class Headers {
         Sections result = withProperties(message.with(Section.PROPERTIES, fields), properties);
         String replyTo = headers.get(REPLY_TO);
         return replyTo == null ? result : withReplyType(result, replyTo);
+    }
+
+    private static byte[] encodeId(String text) {
+        Object id = MessageIds.parse(text);
+        if (id instanceof UUID uuid) {
+            return Encoded.uuid(uuid);
+        }
+        if (id instanceof BigInteger number) {
+            return Encoded.ulong(number.longValue());
+        }
+        return id instanceof byte[] bytes ? Encoded.binary(bytes) : Encoded.string((String) id);
     }
 
     private static String replyAddress(String name) {

@@ -2,6 +2,8 @@ package io.ngrid.amqp.message;
 
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.selector.MessageIds;
+import io.ngrid.spi.selector.Selectable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
@@ -10,7 +12,7 @@ import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
 /** An encoded AMQP message whose structure has been checked. Its body is never decoded. Immutable, and usable on any thread. */
-public final class Message {
+public final class Message implements Selectable {
     /** The maximum depth of lists, maps, arrays and described values within a section. */
     public static final int MAX_NESTING = 100;
 
@@ -106,15 +108,13 @@ public final class Message {
         return origin;
     }
 
-    /** Whether the properties were the headers of an element, which are text even if they stand for numbers or booleans. */
+    @Override
     public boolean isUntyped() {
         return untyped;
     }
 
-    /**
-     * The value of a JMS header or a property, as Qpid JMS shows it. It is a Boolean, Integer, Long, BigInteger, Float, Double, String, Instant,
-     * UUID or byte array, or a plain object for any other type.
-     */
+    /** Shows each value as Qpid JMS does. */
+    @Override
     public @Nullable Object property(String name) {
         return switch (name) {
             case "JMSMessageID" -> MessageIds.messageId(field(Section.MESSAGE_ID));

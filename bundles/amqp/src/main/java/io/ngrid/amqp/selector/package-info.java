@@ -1,4 +1,4 @@
-/** JMS message selectors. The parser is that of Qpid JMS, which the build copies into this module under another package name. */
+/** The selectors of links and subscriptions. */
 @NullMarked
 package io.ngrid.amqp.selector;
 

@@ -10,6 +10,7 @@ import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.message.Samples;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.selector.Condition;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -166,7 +167,7 @@ class SelectorTest {
     @Test
     void excludesAnOriginAlsoAfterBeingStored() {
         assertThat(Selector.parse(" ").isAll()).isTrue();
-        String longest = "color = 'red'" + " ".repeat(Selector.MAX_LENGTH - 13);
+        String longest = "color = 'red'" + " ".repeat(Condition.MAX_LENGTH - 13);
         for (String text : List.of("", longest)) {
             Selector original = Selector.parse(text).excluding("it's me");
             Selector selector = Selector.parse(

@@ -1,4 +1,4 @@
-package io.ngrid.amqp.selector;
+package io.ngrid.spi.selector;
 
 import org.jspecify.annotations.Nullable;
 

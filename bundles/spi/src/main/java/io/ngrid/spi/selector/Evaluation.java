@@ -1,6 +1,5 @@
-package io.ngrid.amqp.selector;
+package io.ngrid.spi.selector;
 
-import io.ngrid.amqp.message.Message;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Map;
@@ -15,11 +14,11 @@ final class Evaluation {
     private static final int MAX_NUMBER_LENGTH = 40;
     private static final Map<String, Object> FIRST_DELIVERY = Map.of("JMSRedelivered", false, "JMSXDeliveryCount", 1L);
 
-    private final Message message;
+    private final Selectable message;
     private boolean asPublished;
     private int steps;
 
-    Evaluation(Message message) {
+    Evaluation(Selectable message) {
         this.message = message;
     }
 
@@ -66,6 +65,6 @@ final class Evaluation {
 
     /** Counts a step of a {@code LIKE} condition, and returns whether it is within the limit. */
     boolean step() {
-        return ++steps <= Selector.MAX_LIKE_STEPS;
+        return ++steps <= Condition.MAX_LIKE_STEPS;
     }
 }

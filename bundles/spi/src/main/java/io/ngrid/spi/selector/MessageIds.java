@@ -1,4 +1,4 @@
-package io.ngrid.amqp.message;
+package io.ngrid.spi.selector;
 
 import java.math.BigInteger;
 import java.util.HexFormat;
@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The text form that the AMQP JMS mapping gives to message and correlation IDs. It keeps their type, so different IDs have different texts. */
-final class MessageIds {
+public final class MessageIds {
     private static final String ID = "ID:";
     private static final String STRING = "ID:AMQP_STRING:";
     private static final String NO_PREFIX = "ID:AMQP_NO_PREFIX:";
@@ -18,11 +18,13 @@ final class MessageIds {
 
     private MessageIds() {}
 
-    static @Nullable String messageId(@Nullable Object id) {
+    /** The value of {@code JMSMessageID}; null if the ID is absent or has no valid type. */
+    public static @Nullable String messageId(@Nullable Object id) {
         return id instanceof String text && !text.startsWith(ID) ? NO_PREFIX + text : correlationId(id);
     }
 
-    static @Nullable String correlationId(@Nullable Object id) {
+    /** Like {@link #messageId}, for {@code JMSCorrelationID}. */
+    public static @Nullable String correlationId(@Nullable Object id) {
         if (id instanceof String text) {
             return text.startsWith("ID:AMQP_") && PREFIXES.stream().anyMatch(text::startsWith) ? STRING + text : text;
         }
@@ -37,19 +39,19 @@ final class MessageIds {
                 : null;
     }
 
-    /** Encodes the ID that a text stands for. A text that only resembles a typed ID is a string. */
-    static byte[] encode(String text) {
+    /** The String, UUID, BigInteger or byte array that a text stands for. A text that only resembles a typed ID is a string. */
+    public static Object parse(String text) {
         String prefix = PREFIXES.stream().filter(text::startsWith).findFirst().orElse("");
         String rest = text.substring(prefix.length());
         try {
             return switch (prefix) {
-                case UUID_TYPE -> Encoded.uuid(UUID.fromString(rest));
-                case ULONG -> Encoded.ulong(Long.parseUnsignedLong(rest));
-                case BINARY -> Encoded.binary(HexFormat.of().parseHex(rest));
-                default -> Encoded.string(rest);
+                case UUID_TYPE -> UUID.fromString(rest);
+                case ULONG -> new BigInteger(Long.toUnsignedString(Long.parseUnsignedLong(rest)));
+                case BINARY -> HexFormat.of().parseHex(rest);
+                default -> rest;
             };
         } catch (IllegalArgumentException e) {
-            return Encoded.string(text);
+            return text;
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.ngrid.amqp.selector;
+package io.ngrid.spi.selector;
 
 import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.AND;
 import static shaded.io.ngrid.qpid.selector.parser.SelectorParserImplConstants.BETWEEN;
@@ -47,8 +47,8 @@ final class Source {
     private int operators;
 
     Source(String text) {
-        if (text.length() > Selector.MAX_LENGTH) {
-            throw new IllegalArgumentException("it has more than " + Selector.MAX_LENGTH + " characters");
+        if (text.length() > Condition.MAX_LENGTH) {
+            throw new IllegalArgumentException("it has more than " + Condition.MAX_LENGTH + " characters");
         }
         // The final line break ends a comment.
         SelectorParserImpl lexer = new SelectorParserImpl(new StringReader(text + "\n"));
@@ -87,8 +87,8 @@ final class Source {
     /** Returns the index of the next token to copy. */
     private int copy(int index) {
         Token token = tokens.get(index);
-        if ((WORDS.contains(token.kind) || SYMBOLS.contains(token.image)) && ++operators > Selector.MAX_OPERATORS) {
-            throw new IllegalArgumentException("it has more than " + Selector.MAX_OPERATORS + " operators");
+        if ((WORDS.contains(token.kind) || SYMBOLS.contains(token.image)) && ++operators > Condition.MAX_OPERATORS) {
+            throw new IllegalArgumentException("it has more than " + Condition.MAX_OPERATORS + " operators");
         }
         if (token.kind == AND && open.peek() == Open.RANGE) {
             open.pop();
@@ -119,8 +119,8 @@ final class Source {
 
     private void begin(Open construct) {
         open.push(construct);
-        if (open.size() > Selector.MAX_NESTING) {
-            throw new IllegalArgumentException("it is nested more than " + Selector.MAX_NESTING + " levels deep");
+        if (open.size() > Condition.MAX_NESTING) {
+            throw new IllegalArgumentException("it is nested more than " + Condition.MAX_NESTING + " levels deep");
         }
     }
 

@@ -1,0 +1,80 @@
+package io.ngrid.spi.selector;
+
+import io.ngrid.api.Printable;
+import java.util.regex.Pattern;
+
+/** The condition of a JMS message selector. Immutable, and usable on any thread; nothing blocks. */
+public final class Condition {
+    /** The maximum number of characters. With {@link #NO_LOCAL}, the text still fits into the filter of a subscription. */
+    public static final int MAX_LENGTH = 4_000;
+
+    /** The maximum depth of parentheses and {@code NOT}. */
+    public static final int MAX_NESTING = 32;
+
+    /** The maximum number of logical, comparison and arithmetic operators, which bounds the depth of the expression. */
+    public static final int MAX_OPERATORS = 400;
+
+    /** The number of characters that the {@code LIKE} conditions may compare for one message. After that, their result is unknown. */
+    public static final int MAX_LIKE_STEPS = 10_000_000;
+
+    /** Matches every message. */
+    public static final Condition ALL = new Condition("", evaluation -> true, false);
+
+    /**
+     * Precedes the condition in the stored filter of a subscription that excludes one AMQP sender, whose digest is its group. It is a comment, so
+     * that the rest of the text keeps its meaning and its limits.
+     */
+    public static final Pattern NO_LOCAL =
+            Pattern.compile("/\\* noLocal (\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}) \\*/ ?");
+
+    private final String text;
+    private final Term term;
+    private final boolean costly;
+
+    private Condition(String text, Term term, boolean costly) {
+        this.text = text;
+        this.term = term;
+        this.costly = costly;
+    }
+
+    /**
+     * Parses a condition. A blank text matches every message.
+     *
+     * @throws IllegalArgumentException if the text is malformed or exceeds a limit; its message is a sentence for the user
+     */
+    public static Condition parse(String text) {
+        if (text.isBlank()) {
+            return ALL;
+        }
+        try {
+            Source source = new Source(text);
+            return new Condition(
+                    text,
+                    new Terms(source.likes()).compile(source.parse()),
+                    !source.likes().isEmpty());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "The selector \"" + Printable.value(text) + "\" is not allowed: " + e.getMessage() + ".", e);
+        }
+    }
+
+    /** Returns a condition that sees each message as it was published, whatever its earlier deliveries. */
+    public Condition asPublished() {
+        return new Condition(text, evaluation -> term.evaluate(evaluation.asPublished()), costly);
+    }
+
+    /** Whether the condition is true, as opposed to false or unknown. Never throws. */
+    public boolean matches(Selectable message) {
+        return Boolean.TRUE.equals(term.evaluate(new Evaluation(message)));
+    }
+
+    /** The text from which {@link #parse} restores this condition; empty for {@link #ALL}. */
+    public String text() {
+        return text;
+    }
+
+    /** Whether one evaluation can take tens of milliseconds, because it searches properties with {@code LIKE}. */
+    public boolean isCostly() {
+        return costly;
+    }
+}
