@@ -5,11 +5,9 @@ import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.selector.SelectorCache;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
 /** The parsed selectors of subscriptions. Thread-safe. */
@@ -17,13 +15,7 @@ final class Selectors {
     /** The filter of a durable subscription that a client has created without a selector. It tells them from native ones. */
     static final String NONE = "TRUE";
 
-    private static final long MAX_CACHED_CHARS = 4 << 20;
-
-    /** What an entry costs besides its text. */
-    private static final int ENTRY_CHARS = 100;
-
-    private final Map<String, Selector> parsed = new ConcurrentHashMap<>();
-    private final AtomicLong cachedChars = new AtomicLong();
+    private final SelectorCache<Selector> parsed = new SelectorCache<>();
 
     /** Returns the text that is stored for a selector. */
     static String text(Selector selector) {
@@ -33,19 +25,7 @@ final class Selectors {
     /** Returns the selector of a queue. One that an operator has mistyped excludes nothing, so that no message is lost. */
     Selector of(QueueSettings queue) {
         String text = Catalog.selector(queue).orElse(NONE);
-        if (text.equals(NONE)) {
-            return Selector.ALL;
-        }
-        Selector selector = parsed.get(text);
-        if (selector == null) {
-            selector = parse(queue.name(), text);
-            if (cachedChars.addAndGet((long) text.length() + ENTRY_CHARS) > MAX_CACHED_CHARS) {
-                cachedChars.set(0);
-                parsed.clear();
-            }
-            parsed.put(text, selector);
-        }
-        return selector;
+        return text.equals(NONE) ? Selector.ALL : parsed.get(text, () -> parse(queue.name(), text));
     }
 
     private static Selector parse(String queue, String text) {

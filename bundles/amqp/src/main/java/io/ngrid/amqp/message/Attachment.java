@@ -1,5 +1,6 @@
 package io.ngrid.amqp.message;
 
+import io.ngrid.spi.selector.Publication;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ByteBufferBackingArray") // Every buffer is allocated here, with the exact size.
 final class Attachment {
-    private static final byte FORMAT = (byte) 0xa1;
+    private static final byte FORMAT = Publication.MESSAGE_ATTACHMENT;
     private static final int HAS_ORIGIN = 1;
     private static final int WHOLE = 2;
 

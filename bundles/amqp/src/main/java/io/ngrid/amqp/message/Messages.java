@@ -5,13 +5,14 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueElement;
+import io.ngrid.spi.selector.Publication;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between messages and the elements of queues that were opened with a raw codec. Usable on any thread; nothing blocks. */
 public final class Messages {
     /** The codec whose elements are whole messages. */
-    public static final String AMQP = "ngrid.amqp";
+    public static final String AMQP = Publication.MESSAGE_CODEC;
 
     /** The application property whose value is the deduplication key of a message. */
     public static final String DEDUPLICATION_KEY = "NGRID_DEDUP_KEY";

@@ -67,7 +67,10 @@ record Stored(
         return sections.with(Section.PROPERTIES, fields);
     }
 
-    /** The options of the offer take precedence, even if the payload is a message that the application has forwarded. */
+    /**
+     * The options of the offer take precedence, even if the payload is a message that the application has forwarded. Publishers predict the
+     * result with {@link io.ngrid.spi.selector.Publication}.
+     */
     private Message ofApplication(String codec) {
         Sections whole = codec.equals(Messages.AMQP) ? wholeMessage() : null;
         Sections sections = whole != null ? whole : Sections.of(body(codec));

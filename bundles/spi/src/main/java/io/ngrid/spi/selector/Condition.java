@@ -1,6 +1,7 @@
 package io.ngrid.spi.selector;
 
 import io.ngrid.api.Printable;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The condition of a JMS message selector. Immutable, and usable on any thread; nothing blocks. */
@@ -27,6 +28,9 @@ public final class Condition {
     public static final Pattern NO_LOCAL =
             Pattern.compile("/\\* noLocal (\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}) \\*/ ?");
 
+    /** The value of a property that is not known before the message has been stored. */
+    static final Object UNDETERMINED = new Object();
+
     private final String text;
     private final Term term;
     private final boolean costly;
@@ -50,7 +54,7 @@ public final class Condition {
             Source source = new Source(text);
             return new Condition(
                     text,
-                    new Terms(source.likes()).compile(source.parse()),
+                    new Terms(source.likes()).condition(source.parse(), true),
                     !source.likes().isEmpty());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
@@ -58,14 +62,24 @@ public final class Condition {
         }
     }
 
+    /** Like {@link #parse}, for the stored filter of a subscription. It ignores {@link #NO_LOCAL}, because an application is no AMQP sender. */
+    public static Condition parseFilter(String text) {
+        Matcher noLocal = NO_LOCAL.matcher(text);
+        return parse(noLocal.lookingAt() ? text.substring(noLocal.end()) : text);
+    }
+
     /** Returns a condition that sees each message as it was published, whatever its earlier deliveries. */
     public Condition asPublished() {
         return new Condition(text, evaluation -> term.evaluate(evaluation.asPublished()), costly);
     }
 
-    /** Whether the condition is true, as opposed to false or unknown. Never throws. */
+    /**
+     * Whether the condition is true, as opposed to false or unknown. For a {@link Publication}, it is also true if that depends on a value that
+     * is not known yet. Never throws.
+     */
     public boolean matches(Selectable message) {
-        return Boolean.TRUE.equals(term.evaluate(new Evaluation(message)));
+        Evaluation evaluation = new Evaluation(message);
+        return Boolean.TRUE.equals(term.evaluate(evaluation)) || evaluation.isInconclusive();
     }
 
     /** The text from which {@link #parse} restores this condition; empty for {@link #ALL}. */

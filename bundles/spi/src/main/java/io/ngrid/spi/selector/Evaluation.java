@@ -17,6 +17,7 @@ final class Evaluation {
     private final Selectable message;
     private boolean asPublished;
     private int steps;
+    private int undetermined;
 
     Evaluation(Selectable message) {
         this.message = message;
@@ -33,6 +34,10 @@ final class Evaluation {
     Object property(String name) {
         Object value =
                 asPublished && FIRST_DELIVERY.containsKey(name) ? FIRST_DELIVERY.get(name) : message.property(name);
+        if (Condition.UNDETERMINED.equals(value)) {
+            undetermined++;
+            return null;
+        }
         if (value instanceof BigInteger number) {
             return number.bitLength() < Long.SIZE ? (Object) number.longValue() : (Object) number.doubleValue();
         }
@@ -61,6 +66,19 @@ final class Evaluation {
             return "true".equals(value);
         }
         return value instanceof Boolean truth ? truth : null;
+    }
+
+    /** The result of a predicate, or the assumed one if it reads a value that is not known yet. */
+    @Nullable
+    Object assuming(Boolean assumed, Term predicate) {
+        int before = undetermined;
+        Object result = predicate.evaluate(this);
+        return undetermined == before ? result : assumed;
+    }
+
+    /** Whether an assumption may have used up steps that a later evaluation, which knows the value, still has. */
+    boolean isInconclusive() {
+        return undetermined > 0 && steps > Condition.MAX_LIKE_STEPS;
     }
 
     /** Counts a step of a {@code LIKE} condition, and returns whether it is within the limit. */

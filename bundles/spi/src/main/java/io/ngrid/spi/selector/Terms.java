@@ -24,8 +24,34 @@ final class Terms {
         this.likes = likes.iterator();
     }
 
-    /** Throws {@link IllegalArgumentException} if an operator cannot have its operands. */
-    Term compile(Expression expression) {
+    /**
+     * Compiles a whole selector, or an operand of its logical operators. A predicate on a value that is not known yet gets the result that
+     * favours a match, so the selector fails only if no such value could make it true.
+     *
+     * @param favourable false below an odd number of negations
+     * @throws IllegalArgumentException if an operator cannot have its operands
+     */
+    Term condition(Expression expression, boolean favourable) {
+        if (expression instanceof UnaryExpression unary
+                && unary.getExpressionSymbol().equals("NOT")) {
+            Term operand = condition(unary.getRight(), !favourable);
+            return evaluation -> operand.evaluate(evaluation) instanceof Boolean truth ? Boolean.valueOf(!truth) : null;
+        }
+        if (expression instanceof BinaryExpression binary && isLogical(binary.getExpressionSymbol())) {
+            return logic(
+                    binary.getExpressionSymbol().equals("OR"),
+                    condition(binary.getLeft(), favourable),
+                    condition(binary.getRight(), favourable));
+        }
+        Term predicate = compile(expression);
+        return evaluation -> evaluation.assuming(favourable, predicate);
+    }
+
+    private static boolean isLogical(String symbol) {
+        return symbol.equals("AND") || symbol.equals("OR");
+    }
+
+    private Term compile(Expression expression) {
         if (expression instanceof ConstantExpression constant) {
             Object value = constant.getValue();
             return evaluation -> value;
@@ -39,11 +65,12 @@ final class Terms {
 
     private Term unary(UnaryExpression expression) {
         String symbol = expression.getExpressionSymbol();
+        if (symbol.equals("NOT")) {
+            return condition(expression, true);
+        }
         Term operand = symbol.equals("-") ? value(expression.getRight()) : compile(expression.getRight());
         return switch (symbol) {
             case "" -> evaluation -> evaluation.truth(operand.evaluate(evaluation));
-            case "NOT" ->
-                evaluation -> operand.evaluate(evaluation) instanceof Boolean truth ? Boolean.valueOf(!truth) : null;
             case "-" -> evaluation -> Numbers.negate(evaluation.number(operand.evaluate(evaluation)));
             case "LIKE" -> like(operand, likes.next());
             default -> evaluation -> in(expression, operand.evaluate(evaluation));
@@ -66,8 +93,8 @@ final class Terms {
 
     private Term binary(BinaryExpression expression) {
         String symbol = expression.getExpressionSymbol();
-        if (symbol.equals("AND") || symbol.equals("OR")) {
-            return logic(symbol.equals("OR"), compile(expression.getLeft()), compile(expression.getRight()));
+        if (isLogical(symbol)) {
+            return condition(expression, true);
         }
         if (symbol.equals("=")) {
             Term left = compile(expression.getLeft());
