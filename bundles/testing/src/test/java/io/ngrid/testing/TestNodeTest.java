@@ -16,6 +16,7 @@ import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.TopicSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -118,6 +119,29 @@ class TestNodeTest {
             System.setErr(original);
         }
         assertThat(log.toString(UTF_8)).doesNotContain("WARN");
+    }
+
+    @Test
+    void evaluatesSelectorsAndWarnsOfInvalidOnes() {
+        DistributedTopic<String> sales = grid.topic("sales", Codecs.string());
+        DistributedQueue<String> large = sales.subscribe("large", HeaderFilter.selector("amount > 100"));
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream original = System.err;
+        System.setErr(new PrintStream(log, true, UTF_8));
+        DistributedQueue<String> mistyped;
+        try {
+            mistyped = sales.subscribe("mistyped", HeaderFilter.selector("amount >> 100"));
+        } finally {
+            System.setErr(original);
+        }
+        assertThat(log.toString(UTF_8)).containsOnlyOnce("event=selector_invalid queue=sales.mistyped");
+        grid.restart();
+
+        sales.publish("small", OfferOptions.NONE.withHeader("amount", "50"));
+        sales.publish("large", OfferOptions.NONE.withHeader("amount", "150"));
+
+        assertThat(large).containsExactly("large");
+        assertThat(mistyped).containsExactly("small", "large");
     }
 
     @Test

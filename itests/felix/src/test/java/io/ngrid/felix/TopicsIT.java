@@ -37,6 +37,39 @@ class TopicsIT {
     }
 
     @Test
+    void selectorsInFilesHoldWithoutTheAmqpServer() throws Exception {
+        try (Container container = new Container(directory.resolve("cache"))) {
+            container.configure("io.ngrid.topic~a", Map.of("name", "orders"));
+            Map<String, String> selectors =
+                    Map.of("urgent", "JMSPriority > 4", "normal", "JMSPriority = 4", "invalid", "a ==");
+            for (Map.Entry<String, String> queue : selectors.entrySet()) {
+                container.configure(
+                        "io.ngrid.queue~" + queue.getKey(),
+                        Map.of(
+                                "name",
+                                queue.getKey(),
+                                "topic",
+                                "orders",
+                                "filter",
+                                "selector(" + queue.getValue() + ")"));
+            }
+            String data = directory.resolve("data").toString();
+            container.configure(
+                    "io.ngrid.node", Map.of("port", "0", "data.directory", data, "operation.timeout", "60s"));
+            container.reference(READY);
+
+            publish(container.service(TOPIC), "normal");
+
+            assertThat((Collection<?>) container.service("(ngrid.queue=urgent)"))
+                    .isEmpty();
+            assertThat((Collection<?>) container.service("(ngrid.queue=normal)"))
+                    .hasSize(1);
+            assertThat((Collection<?>) container.service("(ngrid.queue=invalid)"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void listenersGetEveryPublicationOrAreNotified() throws Exception {
         Path durable = Files.createFile(directory.resolve("durable"));
         Path temporary = Files.createFile(directory.resolve("temporary"));

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes unused data. Native publishers do not evaluate selectors, so the server that holds a lock removes the publications that a
- * subscription does not match. Each server also removes the claims that crashes have left.
+ * Removes unused data. The server that holds a lock removes the publications that a subscription does not match, but that their publisher could
+ * not exclude: its node is older, or did not know the subscription or a value yet. Each server also removes the claims that crashes have left.
  */
 final class Sweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);

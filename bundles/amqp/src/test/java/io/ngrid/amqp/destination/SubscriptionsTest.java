@@ -187,11 +187,37 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
     }
 
     @Test
-    void nativePublicationsThatDoNotMatchAreSwept() throws Exception {
+    void excludedNativePublicationsNeverEnterAnOfflineSubscription() throws Exception {
+        DistributedTopic<String> topic = node(1).topic("native", Codecs.string());
+        topic.publish("creates the topic");
+        Session session = session(0, "native");
+        Topic destination = session.createTopic("native");
+        session.createDurableSubscriber(destination, "s", "amount > 100", true).close();
+        node(0).changeQueue(subscriptions("native").get(0).withCapacity(1));
+        node(1).catchUp();
+        topic.publish("large", OfferOptions.NONE.withHeader("amount", "150"));
+        topic.publish("small", OfferOptions.NONE.withHeader("amount", "50"));
+        assertThat(text(session.createDurableSubscriber(destination, "s", "amount > 100", true)))
+                .isEqualTo("large");
+    }
+
+    @Test
+    void theHeadersOfAMessageDoNotOverruleItsTypedValues() throws Exception {
+        Session session = session(0, "typed");
+        Topic topic = session.createTopic("typed");
+        MessageConsumer consumer = session.createDurableSubscriber(topic, "s", "JMSTimestamp > 0", false);
+        send(session, topic, "stamped");
+        assertThat(text(consumer)).isEqualTo("stamped");
+    }
+
+    @Test
+    void nativePublicationsThatTheirPublisherCannotExcludeAreSwept() throws Exception {
         DistributedTopic<String> topic = node(1).topic("swept", Codecs.string());
         topic.publish("creates the topic");
         Session session = session(0, "sweeping");
-        session.createDurableSubscriber(session.createTopic("swept"), "s", "wanted = 'yes'", false)
+        // A publisher does not know the message ID.
+        session.createDurableSubscriber(
+                        session.createTopic("swept"), "s", "wanted = 'yes' OR JMSMessageID = 'none'", false)
                 .close();
         QueueSettings queue = subscriptions("swept").get(0);
         OfferOptions wanted = OfferOptions.NONE.withHeader("wanted", "yes");

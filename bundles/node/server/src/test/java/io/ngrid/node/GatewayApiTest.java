@@ -159,13 +159,13 @@ class GatewayApiTest {
     }
 
     @Test
-    void publicationSkipsExactlyTheSelectorsThatItLists() {
+    void publicationSkipsExactlyTheForeignSelectorsThatItLists() {
         DistributedTopic<String> topic = node.topic("selected", Codecs.string());
         String red = "color IN ('red', \"a,b\")\n".repeat(200).substring(0, HeaderFilter.MAX_SELECTOR);
         DistributedQueue<String> reds = topic.subscribe("red", HeaderFilter.selector(red));
         DistributedQueue<String> all = topic.subscribe("all", HeaderFilter.ALL);
-        try (TemporaryQueue<String> blues = topic.subscribeTemporarily(HeaderFilter.selector("blue"), 1_000)) {
-            topic.publish("red", OfferOptions.NONE.withUnmatchedSelectors(List.of("blue", "all")));
+        try (TemporaryQueue<String> blues = topic.subscribeTemporarily(HeaderFilter.selector("#blue"), 1_000)) {
+            topic.publish("red", OfferOptions.NONE.withUnmatchedSelectors(List.of("#blue", "all")));
             node.atomically(topic.publishing("blue", OfferOptions.NONE.withUnmatchedSelectors(List.of(red))));
             topic.publish("unknown");
 

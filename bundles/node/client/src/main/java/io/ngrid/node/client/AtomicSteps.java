@@ -18,6 +18,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -96,7 +97,7 @@ public final class AtomicSteps {
         return operation;
     }
 
-    private static SplitParts prepare(List<? extends AtomicPart> parts) {
+    private SplitParts prepare(List<? extends AtomicPart> parts) {
         StepOutcomes.record(parts, null);
         if (parts.isEmpty() || parts.size() > NGridNode.MAX_PARTS) {
             throw new IllegalArgumentException(
@@ -105,6 +106,7 @@ public final class AtomicSteps {
         SplitParts split = new SplitParts(parts);
         Payloads.checkStep(split.action());
         split.rejectRepeatedKeys();
+        split.addUnmatched(client.selectors());
         return split;
     }
 
@@ -194,6 +196,10 @@ public final class AtomicSteps {
                             + " with the same deduplication key");
                 }
             }
+        }
+
+        void addUnmatched(PublicationSelectors selectors) {
+            Collections.copy(steps, ((CompositeAction.Atomically) selectors.apply(action())).steps());
         }
 
         CompositeAction.Atomically action() {

@@ -64,9 +64,17 @@ public final class CatalogClient {
                     + ", so it cannot be a subscription of topic " + to.topic() + ": choose another name");
         }
         QueueSettings changed = existing.with(from.withTopic(to.topic()).withFilter(to.filter()));
-        if (!changed.equals(existing)) {
-            define(new CatalogAction.DefineQueue(changed, true));
+        Action change = new CatalogAction.DefineQueue(changed, true);
+        if (changed.equals(existing)) {
+            client.selectors().awaitKnown(change, timeoutNanos); // another node may have just subscribed
+        } else {
+            define(change);
         }
+    }
+
+    /** Blocks before a publication if this node has just started, or may not have applied a selector that it has stored. */
+    public void awaitSelectors() {
+        client.selectors().catchUp(timeoutNanos);
     }
 
     private @Nullable QueueSettings settings(String queue) {
@@ -83,6 +91,7 @@ public final class CatalogClient {
         if (!(response.result() instanceof Result.MapCreated)) {
             Failures.expect(Result.Done.class, response);
         }
+        client.selectors().awaitKnown(action, timeoutNanos);
     }
 
     /** A program that never names classes in its settings must not erase, or fail on, the list recorded from its codec. */

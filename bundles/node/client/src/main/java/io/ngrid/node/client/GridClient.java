@@ -102,6 +102,9 @@ public interface GridClient {
     /** The warnings that the handles of this node have logged. Always returns the same object. */
     LoggedWarnings warnings();
 
+    /** Evaluates the selectors of subscriptions for the publishers of this node. Always returns the same object. */
+    PublicationSelectors selectors();
+
     /**
      * The index of the last applied entry that deleted a queue or map or changed its settings; 0 if there is none. A
      * change invalidates earlier results of {@link #hasCreated}.

@@ -61,6 +61,7 @@ final class LazyCreation {
         this.create = create;
         this.classes = new ClassListResolver(client, create, codecs);
         this.timeoutNanos = timeoutNanos;
+        client.selectors().check(create);
     }
 
     /** The feature level of a map's keys, or {@link GridClient#UNKNOWN} before the first operation has been sent. */
@@ -307,6 +308,7 @@ final class LazyCreation {
             fail(() -> Failures.exception(failed.reason(), failed.message()));
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
+            client.selectors().executed(create);
             sendQueued();
         }
     }

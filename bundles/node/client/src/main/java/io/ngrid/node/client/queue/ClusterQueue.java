@@ -7,6 +7,7 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.OperationId;
@@ -66,6 +67,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterQueue<E> extends AbstractQueue<E> implements DistributedQueue<E> {
     private static final int MAX_BATCH = 10_000;
 
+    /** Keeps a chunk of publications below {@link NGridNode#MAX_PARTS}, the most that can carry unmatched selectors. */
+    private static final int MIN_PUBLICATION_BYTES = 128;
+
     private final String name;
     private final Codec<E> codec;
     private final GridClient client;
@@ -115,24 +119,23 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean offer(E element) {
-        return calls.write(offerAction(element)).flag();
+        return added(calls.write(offerAction(element)));
     }
 
     @Override
     public boolean offer(E element, long timeout, TimeUnit unit) throws InterruptedException {
-        return writeWithin(offerAction(element), unit.toNanos(timeout)).flag();
+        return added(writeWithin(offerAction(element), unit.toNanos(timeout)));
     }
 
     @Override
     public boolean offer(E element, Duration timeout) throws InterruptedException {
-        return writeWithin(offerAction(element), DurationLimits.saturatedNanos(timeout))
-                .flag();
+        return added(writeWithin(offerAction(element), DurationLimits.saturatedNanos(timeout)));
     }
 
     @Override
     public void put(E element) throws InterruptedException {
-        QueueAction.Offer offer = offerAction(element);
-        while (!calls.writeWaiting(offer, calls.timeoutNanos()).flag()) {
+        Action offer = offerAction(element);
+        while (!added(calls.writeWaiting(offer, calls.timeoutNanos()))) {
             // Still full. Each round is a new request, so an outage throws instead of blocking forever.
         }
     }
@@ -140,8 +143,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public boolean offerAll(Collection<? extends E> elements) {
         List<byte[]> bodies = encodeAll(elements, calls.level());
-        return bodies.isEmpty()
-                || calls.write(new QueueAction.Offer(name, bodies)).flag();
+        return bodies.isEmpty() || write(new QueueAction.Offer(name, bodies));
     }
 
     /**
@@ -153,8 +155,9 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         checkNotSelf(elements, "a queue cannot be added to itself");
         List<byte[]> bodies = Payloads.encodeEach(codec, elements, calls.level(), "an element");
         bodies.replaceAll(Envelope::plain);
-        for (List<byte[]> chunk : Payloads.chunks(bodies, Payloads::size)) {
-            if (!calls.write(new QueueAction.Offer(name, chunk)).flag()) {
+        long minBytes = Names.isTopic(name) ? MIN_PUBLICATION_BYTES : 0;
+        for (List<byte[]> chunk : Payloads.chunks(bodies, body -> Math.max(minBytes, Payloads.size(body)))) {
+            if (!write(new QueueAction.Offer(name, chunk))) {
                 chunk.forEach(this::addOrThrow);
             }
         }
@@ -162,14 +165,14 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private void addOrThrow(byte[] body) {
-        if (!calls.write(new QueueAction.Offer(name, List.of(body))).flag()) {
+        if (!write(new QueueAction.Offer(name, List.of(body)))) {
             throw new IllegalStateException("Queue full", new CapacityReachedException(name));
         }
     }
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E element) {
-        return calls.writeAsync(offerAction(element, calls.currentLevel()), WriteResult::flag);
+        return calls.writeAsync(selected(offerAction(element, calls.currentLevel())), ClusterQueue::added);
     }
 
     @Override
@@ -177,7 +180,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         List<byte[]> bodies = encodeAll(elements, calls.currentLevel());
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : calls.writeAsync(new QueueAction.Offer(name, bodies), WriteResult::flag);
+                : calls.writeAsync(selected(new QueueAction.Offer(name, bodies)), ClusterQueue::added);
     }
 
     @Override
@@ -189,6 +192,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             throw new IllegalArgumentException(
                     "no elements for " + id + ": an operation with an ID must offer at least one element");
         }
+        // It cannot carry unmatched selectors: a retry must have the same form, whichever subscriptions its node knows
+        // [Q18].
         return calls.write(new CompositeAction.Idempotent(
                         id.producer(), id.sequence(), new QueueAction.Offer(name, bodies)))
                 .flag();
@@ -200,11 +205,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         int level = calls.level();
         QueueAction.Offer offer = offerAction(element, level);
         if (nanos == 0) {
-            return calls.write(offer).flag();
+            return write(offer);
         }
         Failures.requireLevel(client, level, "delayed offers");
-        return calls.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos))
-                .flag();
+        return write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos));
     }
 
     @Override
@@ -216,7 +220,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public OfferResult offer(E element, OfferOptions options) {
-        return OptionActions.result(calls.write(offerWith(element, options, calls.level())));
+        return OptionActions.result(calls.write(selected(offerWith(element, options, calls.level()))));
     }
 
     /** An older leader would wake an element that is too large for the free capacity again and again. */
@@ -225,12 +229,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         int level = calls.levelInterruptibly();
         Failures.requireLevel(client, level, FeatureLevel.LARGE_STEPS, "offers with options that wait for capacity");
         return OptionActions.result(
-                writeWithin(offerWith(element, options, level), DurationLimits.saturatedNanos(timeout)));
+                writeWithin(selected(offerWith(element, options, level)), DurationLimits.saturatedNanos(timeout)));
     }
 
     @Override
     public CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
-        QueueAction.OfferWith offer = offerWith(element, options, client.level());
+        Action offer = selected(offerWith(element, options, client.level()));
         return offer.level() < FeatureLevel.PRIORITIES
                 ? calls.writeAsync(offer, OptionActions::result)
                 : calls.writeAsync(offer, OptionActions.PRIORITIES, 0, OptionActions::result);
@@ -250,7 +254,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         CompositeAction.OfferEach batch = OptionActions.batch(elements.stream()
                 .map(element -> offerWith(element, options.apply(Objects.requireNonNull(element, "element")), level))
                 .toList());
-        return OptionActions.results(batch, calls.write(batch));
+        return OptionActions.results(batch, calls.write(selected(batch)));
     }
 
     @Override
@@ -283,8 +287,24 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return new QueueAction.Poll(name, max);
     }
 
-    private QueueAction.Offer offerAction(E element) {
-        return offerAction(element, calls.level());
+    /** If this queue represents a topic, keeps the elements out of the subscriptions whose selectors they do not match. */
+    private Action selected(Action offer) {
+        return Names.isTopic(name) ? client.selectors().apply(offer) : offer;
+    }
+
+    private boolean write(QueueAction plainOffer) {
+        return added(calls.write(selected(plainOffer)));
+    }
+
+    /** A plain publication with unmatched selectors has the result of an offer with options. It is never full or a duplicate. */
+    private static boolean added(WriteResult response) {
+        return response.result() instanceof Result.Offered
+                || response.result() instanceof Result.OfferedEach
+                || response.flag();
+    }
+
+    private Action offerAction(E element) {
+        return selected(offerAction(element, calls.level()));
     }
 
     private QueueAction.Offer offerAction(E element, int level) {

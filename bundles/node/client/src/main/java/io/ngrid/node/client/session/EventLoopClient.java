@@ -5,6 +5,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.LoggedWarnings;
+import io.ngrid.node.client.PublicationSelectors;
 import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.lock.LeaseClock;
 import io.ngrid.node.command.Action;
@@ -64,6 +65,7 @@ public final class EventLoopClient implements GridClient {
     }
 
     private final LoggedWarnings warnings = new LoggedWarnings();
+    private final PublicationSelectors selectors = new PublicationSelectors(this);
     private final String node;
     private final Inbox inbox;
     private final LongSupplier nanoTime;
@@ -225,6 +227,11 @@ public final class EventLoopClient implements GridClient {
     @Override
     public LoggedWarnings warnings() {
         return warnings;
+    }
+
+    @Override
+    public PublicationSelectors selectors() {
+        return selectors;
     }
 
     @Override

@@ -66,12 +66,12 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
 
     @Override
     public void publish(E element) {
-        offers().add(element);
+        blockingOffers().add(element);
     }
 
     @Override
     public OfferResult publish(E element, OfferOptions options) {
-        return offers().offer(element, options);
+        return blockingOffers().offer(element, options);
     }
 
     @Override
@@ -120,6 +120,12 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
     /** Any operation creates the topic, or fails if it was deleted or has other classes. */
     private void ensureCreated() {
         var unused = offers().sizeAsLong();
+    }
+
+    private DistributedQueue<E> blockingOffers() {
+        DistributedQueue<E> queue = offers();
+        catalog.awaitSelectors();
+        return queue;
     }
 
     private DistributedQueue<E> offers() {

@@ -90,8 +90,11 @@ public final class TemporaryQueues implements AutoCloseable {
             QueueSettings settings = opened.with(deliveries)
                     .withCapacity(TemporaryQueue.CAPACITY)
                     .withFullPolicy(deliveries.topic() == null ? FullPolicy.REJECT : FullPolicy.DROP_OLDEST);
-            write(Result.Done.class, new CatalogAction.CreateTemporary(settings, LEASE_NANOS));
-            return own(opened, codec, false);
+            Action creation = new CatalogAction.CreateTemporary(settings, LEASE_NANOS);
+            write(Result.Done.class, creation);
+            OwnedQueue<E> queue = own(opened, codec, false); // renews the lease during the wait
+            client.selectors().awaitKnown(creation, timeoutNanos);
+            return queue;
         }
 
         /** See {@link NGridNode#resumeTemporaryQueue}. */

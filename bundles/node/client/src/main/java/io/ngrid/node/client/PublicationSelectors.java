@@ -1,0 +1,132 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridException;
+import io.ngrid.api.OverloadedException;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.selector.Condition;
+import io.ngrid.spi.selector.SelectorCache;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The selectors of subscriptions, as the publishers of one node know them from its replica [Q43]. Selectors are parsed and evaluated on the
+ * calling thread, which must not be the event loop. Thread-safe.
+ */
+public final class PublicationSelectors {
+    private static final Logger LOG = LoggerFactory.getLogger(PublicationSelectors.class);
+
+    /** A lagging replica only causes unwanted copies, which is better than stopping its publishers. */
+    private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final GridClient client;
+    private final SelectorCache<Condition> parsed = new SelectorCache<>();
+
+    /** Counts the start of this node and the selectors that it has stored, after each of which its replica may lack one. */
+    private final AtomicLong changes = new AtomicLong(1);
+
+    private final AtomicLong awaitedChanges = new AtomicLong();
+
+    public PublicationSelectors(GridClient client) {
+        this.client = client;
+    }
+
+    /**
+     * Adds the unmatched selectors to an offer, a batch or a step, without blocking. Only an offer that carries options can list them, so plain
+     * offers may become such offers, with their results. Any other action, and one that excludes nothing, is returned unchanged.
+     */
+    public Action apply(Action action) {
+        GridState state = client.state();
+        return state == null || state.subscriptions().byTopic().isEmpty()
+                ? action
+                : new Exclusions(this, state).addTo(action);
+    }
+
+    /** Other gateways may have their own syntax, so an invalid selector is no error. It excludes nothing, so that no element is lost. */
+    Condition condition(QueueSettings queue) {
+        String text = Objects.requireNonNull(selector(queue));
+        return parsed.get(text, () -> {
+            try {
+                return Condition.parseFilter(text);
+            } catch (IllegalArgumentException e) {
+                LOG.warn(
+                        "event=selector_invalid queue={}: it gets all publications until its filter is corrected. {}",
+                        queue.name(),
+                        e.getMessage());
+                return Condition.ALL;
+            }
+        });
+    }
+
+    /** Logs a warning if an action defines a queue with an invalid selector. */
+    void check(Action definition) {
+        QueueSettings queue = withSelector(definition);
+        if (queue != null) {
+            var unused = condition(queue);
+        }
+    }
+
+    /** Notes that the cluster has executed an action, so that the next {@link #catchUp} waits for a selector in it. Does not block. */
+    void executed(Action definition) {
+        if (withSelector(definition) != null) {
+            changes.incrementAndGet();
+        }
+    }
+
+    /** Blocks until publishers know the selector, if any, of an action that the cluster has executed. A failure does not fail that action. */
+    public void awaitKnown(Action definition, long timeoutNanos) {
+        if (withSelector(definition) == null) {
+            return;
+        }
+        check(definition);
+        executed(definition);
+        try {
+            catchUp(timeoutNanos, timeoutNanos);
+        } catch (NGridException e) {
+            LOG.debug("This node applies a new selector later", e);
+        }
+    }
+
+    /** Blocks until the replica is current, unless it has been since the node started and last stored a selector. Fails like a read. */
+    void catchUp(long timeoutNanos) {
+        catchUp(timeoutNanos, Math.min(timeoutNanos, MAX_LAG_NANOS));
+    }
+
+    private void catchUp(long timeoutNanos, long lagNanos) {
+        long wanted = changes.get();
+        if (awaitedChanges.get() >= wanted) {
+            return;
+        }
+        long index = ClusterCalls.read(client, LevelGate.ANY_READ, timeoutNanos).index();
+        try {
+            client.stateWatch().awaitApplied(client::state, index, lagNanos);
+        } catch (OverloadedException e) {
+            LOG.debug("Publishers use the subscriptions of a lagging replica", e);
+        }
+        awaitedChanges.accumulateAndGet(wanted, Math::max);
+    }
+
+    private static @Nullable QueueSettings withSelector(Action action) {
+        QueueSettings queue = null;
+        if (action instanceof CatalogAction.DefineQueue define) {
+            queue = define.settings();
+        } else if (action instanceof CatalogAction.CreateQueue create) {
+            queue = create.settings();
+        } else if (action instanceof CatalogAction.CreateTemporary create) {
+            queue = create.settings();
+        }
+        return queue != null && selector(queue) != null ? queue : null;
+    }
+
+    private static @Nullable String selector(QueueSettings queue) {
+        HeaderFilter filter = queue.deliveries().filter();
+        return filter == null ? null : filter.selector().orElse(null);
+    }
+}
