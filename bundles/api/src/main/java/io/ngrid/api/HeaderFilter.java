@@ -72,9 +72,16 @@ public final class HeaderFilter {
     }
 
     /**
-     * Returns a filter that publishers evaluate, such as a JMS selector. The cluster does not interpret the text: the
-     * subscription gets every publication that does not list it in {@link OfferOptions#withUnmatchedSelectors}, so its
-     * consumers must evaluate it too.
+     * Returns a filter with a JMS message selector, such as {@code region <> 'us' AND amount > 100}. The publishing
+     * node evaluates it as an AMQP consumer would, so headers also compare as numbers and booleans, and
+     * {@code JMSPriority} is the priority. An excluded publication does not enter the subscription.
+     *
+     * <p>In doubt, the subscription gets the publication: for example, if the result depends on a message ID that is
+     * assigned later, or if the node does not know the subscription yet. It knows one that it has just subscribed, and
+     * all others after {@link NGridNode#catchUp}.
+     *
+     * <p>A text that is not a valid JMS selector causes a warning in the log. It excludes only the publications that
+     * list it in {@link OfferOptions#withUnmatchedSelectors}.
      *
      * @param text 1 to {@value #MAX_SELECTOR} characters
      * @return the filter

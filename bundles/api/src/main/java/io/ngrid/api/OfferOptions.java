@@ -217,9 +217,9 @@ public final class OfferOptions {
 
     /**
      * Keeps a publication out of the subscriptions whose filter is one of these
-     * {@linkplain HeaderFilter#selector(String) selectors}. All subscriptions with other selectors get it, so a
-     * publisher that does not know a subscription yet never withholds an element from it. The option replaces earlier
-     * selectors, has no effect on an offer to a queue, and is not stored.
+     * {@linkplain HeaderFilter#selector(String) selectors}. The node adds the JMS selectors that it finds unmatched,
+     * so only a gateway that evaluates selectors itself needs this option. It replaces earlier selectors, has no effect
+     * on an offer to a queue, and is not stored.
      *
      * @param selectors the exact texts of the selectors that the publication does not match
      * @return the changed options
