@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.SearchFormat;
 import io.ngrid.spi.admin.SearchOperations.Action;
 import io.ngrid.spi.admin.SearchOperations.Status;
@@ -87,7 +88,7 @@ abstract class BulkCommand extends MatchCommand {
             note(out, found.message());
         }
         String selection =
-                Formats.count(found.matches(), isForDeadLetters() ? "dead letter" : "element") + " of queue " + queue;
+                Units.count(found.matches(), isForDeadLetters() ? "dead letter" : "element") + " of queue " + queue;
         String question = switch (action) {
             case RETRY -> "Retry " + selection;
             case MOVE -> "Move " + selection + " to queue " + target();

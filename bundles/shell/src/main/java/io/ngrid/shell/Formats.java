@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.Units;
 import io.ngrid.spi.view.Latency;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class Formats {
     static final String DASH = "-";
 
-    private static final List<String> BYTE_UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
     private static final long[] UNIT_MILLIS = {86_400_000, 3_600_000, 60_000, 1_000, 1};
     private static final List<String> TIME_UNITS = List.of("d", "h", "m", "s", "ms");
     private static final DateTimeFormatter SHORT_TIME =
@@ -34,11 +34,6 @@ final class Formats {
         return items.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
-    /** A number with its noun, such as {@code 1 entry} or {@code 2 entries}. */
-    static String count(long count, String noun) {
-        return count + " " + (count == 1 ? noun : noun.replaceFirst("y$", "ie") + "s");
-    }
-
     static String rate(double perSecond) {
         return String.format(Locale.ROOT, perSecond > 0 && perSecond < 10 ? "%.1f" : "%.0f", perSecond);
     }
@@ -51,8 +46,7 @@ final class Formats {
         if (millis < 60_000) {
             return millis / 1_000 + "." + millis % 1_000 / 100 + " s";
         }
-        long minutes = millis / 60_000;
-        return minutes < 120 ? minutes + " min" : minutes < 2_880 ? minutes / 60 + " h" : minutes / 1_440 + " d";
+        return Units.minutes(millis / 60_000);
     }
 
     /** A time to live: ISO 8601 for scripts, and the syntax of the options on a terminal. */
@@ -80,12 +74,7 @@ final class Formats {
 
     /** A size: exact for scripts, and rounded on a terminal. */
     static Cell bytes(long bytes) {
-        if (bytes < 1024) {
-            return new Cell(orDash(bytes), bytes < 0 ? DASH : bytes + " B");
-        }
-        int unit = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
-        double scaled = bytes / (double) (1L << (10 * unit));
-        return new Cell(String.valueOf(bytes), String.format(Locale.ROOT, "%.1f %s", scaled, BYTE_UNITS.get(unit - 1)));
+        return new Cell(orDash(bytes), bytes < 0 ? DASH : Units.bytes(bytes));
     }
 
     /** A recent time in UTC. */

@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.Units;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -23,7 +24,7 @@ public final class QueueDeleteCommand extends ConfirmedCommand {
     @Override
     void run(Output out) {
         confirm(
-                "Delete queue " + queue + " with " + Formats.count(elementCount(queue), "element")
+                "Delete queue " + queue + " with " + Units.count(elementCount(queue), "element")
                         + " and its dead letters on all nodes",
                 () -> queues().delete(queue, true),
                 out);

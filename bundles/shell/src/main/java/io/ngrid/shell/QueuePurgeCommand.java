@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.Units;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -20,7 +21,7 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
     @Override
     void run(Output out) {
         confirm(
-                "Drop the " + Formats.count(elementCount(queue), "element") + " of queue " + queue + " on all nodes",
+                "Drop the " + Units.count(elementCount(queue), "element") + " of queue " + queue + " on all nodes",
                 () -> queues().purge(queue),
                 out);
     }

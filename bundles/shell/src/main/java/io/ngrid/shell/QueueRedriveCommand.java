@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.Units;
 import io.ngrid.spi.view.NodeStatus;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -49,8 +50,7 @@ public final class QueueRedriveCommand extends NodeCommand {
         }
         Long bytes = view.settings().capacityBytes();
         if (view.size() + deliveries.inFlight() + deliveries.delayed() >= view.capacity()) {
-            return total + ": queue " + queue + " is full, its capacity is "
-                    + Formats.count(view.capacity(), "element");
+            return total + ": queue " + queue + " is full, its capacity is " + Units.count(view.capacity(), "element");
         }
         return total + ": "
                 + (bytes == null

@@ -14,6 +14,7 @@ import static io.ngrid.shell.Formats.rate;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
@@ -145,7 +146,7 @@ final class QueueTables {
                     "Blocker",
                     new Cell(
                             String.valueOf(blocker.sequence()),
-                            "element " + blocker.sequence() + ", " + Formats.count(blocker.attempts(), "attempt")
+                            "element " + blocker.sequence() + ", " + Units.count(blocker.attempts(), "attempt")
                                     + (blocker.inFlight() ? ", in flight" : "")));
         }
         if (queue.paused()) {

@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.QueueSummary;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
@@ -28,8 +29,8 @@ public final class TopicDeleteCommand extends ConfirmedCommand {
         long elements =
                 durable.stream().mapToLong(queue -> queue.size() + queue.dead()).sum();
         confirm(
-                "Delete topic " + topic + " and its " + Formats.count(durable.size(), "durable subscription") + " with "
-                        + Formats.count(elements, "element") + " on all nodes",
+                "Delete topic " + topic + " and its " + Units.count(durable.size(), "durable subscription") + " with "
+                        + Units.count(elements, "element") + " on all nodes",
                 () -> topics().delete(topic, true),
                 out);
     }

@@ -7,6 +7,7 @@ import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
 import io.ngrid.management.QueueInfo;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Management;
@@ -38,7 +39,7 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
         int critical = count(findings, Finding.Severity.CRITICAL);
         return findings.isEmpty()
                 ? "OK"
-                : critical + " critical, " + Lines.count(findings.size() - critical, "warning") + "; see Findings";
+                : critical + " critical, " + Units.count(findings.size() - critical, "warning") + "; see Findings";
     }
 
     @Override

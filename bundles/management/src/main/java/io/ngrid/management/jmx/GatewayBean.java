@@ -3,6 +3,7 @@ package io.ngrid.management.jmx;
 import io.ngrid.management.ConnectionInfo;
 import io.ngrid.management.GatewayMXBean;
 import io.ngrid.management.LinkInfo;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
@@ -138,7 +139,7 @@ final class GatewayBean extends DescribedMBean implements GatewayMXBean {
             List<String> lines = new ArrayList<>();
             all.stream().limit(MAX_SHOWN).forEach(connection -> lines.add(Lines.of(connection)));
             if (all.size() > MAX_SHOWN) {
-                lines.add("and " + Lines.count(all.size() - MAX_SHOWN, "other connection"));
+                lines.add("and " + Units.count(all.size() - MAX_SHOWN, "other connection"));
             }
             return Dialog.of(lines);
         });

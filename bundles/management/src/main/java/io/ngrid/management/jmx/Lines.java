@@ -1,5 +1,9 @@
 package io.ngrid.management.jmx;
 
+import static io.ngrid.spi.Units.bytes;
+import static io.ngrid.spi.Units.count;
+import static io.ngrid.spi.Units.duration;
+
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.ConnectionDetail;
@@ -16,7 +20,6 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.LockView;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,8 +32,6 @@ import java.util.stream.Collectors;
  * cuts off long lines, so the most important figures come first.
  */
 final class Lines {
-    private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
-
     private Lines() {}
 
     static String of(Finding finding) {
@@ -244,34 +245,5 @@ final class Lines {
         if (count > 0) {
             line.add(count(count) + " " + label);
         }
-    }
-
-    static String count(long count, String noun) {
-        return count(count) + " " + noun + (count == 1 ? "" : "s");
-    }
-
-    private static String count(long count) {
-        return String.format(Locale.ROOT, "%,d", count);
-    }
-
-    private static String duration(long millis) {
-        Duration duration = Duration.ofMillis(millis);
-        if (duration.toDays() >= 2) {
-            return duration.toDays() + " d";
-        }
-        if (duration.toHours() >= 2) {
-            return duration.toHours() + " h";
-        }
-        return duration.toMinutes() >= 2 ? duration.toMinutes() + " min" : duration.toSeconds() + " s";
-    }
-
-    private static String bytes(long bytes) {
-        int unit = 0;
-        double scaled = (double) bytes;
-        while (scaled >= 1024 && unit < BYTE_UNITS.length - 1) {
-            scaled /= 1024;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", scaled, BYTE_UNITS[unit]);
     }
 }

@@ -4,6 +4,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.management.CauseInfo;
 import io.ngrid.management.ElementInfo;
 import io.ngrid.management.SearchInfo;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.SearchFormat;
 import io.ngrid.spi.admin.SearchOperations;
@@ -53,7 +54,7 @@ record QueueSearches(SearchOperations searches, String queue) {
         List<String> entries = heading(status);
         searches.causes(status.id())
                 .forEach(cause ->
-                        entries.add("cause " + SearchFormat.id(cause) + ": " + Lines.count(cause.count(), "dead letter")
+                        entries.add("cause " + SearchFormat.id(cause) + ": " + Units.count(cause.count(), "dead letter")
                                 + ", such as " + cause.example() + "\n" + Printable.of(cause.cause())));
         return Dialog.of(entries);
     }

@@ -3,6 +3,7 @@ package io.ngrid.management.service;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.SearchOperations.Action;
 import io.ngrid.spi.admin.SearchOperations.Phase;
 import io.ngrid.spi.admin.SearchOperations.Query;

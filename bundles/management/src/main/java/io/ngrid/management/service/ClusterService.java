@@ -2,6 +2,7 @@ package io.ngrid.management.service;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Quorums;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ClusterOperations;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.storage.StorageReport;

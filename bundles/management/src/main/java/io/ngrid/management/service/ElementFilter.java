@@ -3,6 +3,7 @@ package io.ngrid.management.service;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.SearchOperations.Field;

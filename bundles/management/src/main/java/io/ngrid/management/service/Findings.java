@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
@@ -129,8 +130,8 @@ final class Findings {
             found.add(cluster(
                     Severity.WARNING,
                     "maps-memory",
-                    "Maps use " + Units.mebibytes(applied.mapsBytes()) + " of "
-                            + Units.mebibytes(applied.mapsMaxBytes()) + ", and stop growing at that limit.",
+                    "Maps use " + Units.bytes(applied.mapsBytes()) + " of " + Units.bytes(applied.mapsMaxBytes())
+                            + ", and stop growing at that limit.",
                     "Remove entries, set a ttl, or raise maps.memory.max on all nodes."));
         }
     }

@@ -1,6 +1,7 @@
 package io.ngrid.management.service;
 
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.NodeSummary;
@@ -129,7 +130,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, Lis
             add(
                     Severity.WARNING,
                     "disk-low",
-                    "has only " + Units.mebibytes(free) + " of disk space left.",
+                    "has only " + Units.bytes(free) + " of disk space left.",
                     "Free space or enlarge the disk before it is full.");
         }
     }

@@ -13,6 +13,7 @@ import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.NotFoundException;

@@ -4,6 +4,7 @@ import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import java.util.ArrayList;

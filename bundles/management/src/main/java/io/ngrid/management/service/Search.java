@@ -1,6 +1,7 @@
 package io.ngrid.management.service;
 
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.SearchOperations.Action;
 import io.ngrid.spi.admin.SearchOperations.Cause;
 import io.ngrid.spi.admin.SearchOperations.Phase;

@@ -2,6 +2,7 @@ package io.ngrid.management.service;
 
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;

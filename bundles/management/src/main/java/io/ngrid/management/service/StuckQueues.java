@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeStatus;

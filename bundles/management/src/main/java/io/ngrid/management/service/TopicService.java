@@ -6,6 +6,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.Topics;

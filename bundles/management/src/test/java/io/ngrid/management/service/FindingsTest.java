@@ -103,11 +103,11 @@ class FindingsTest {
                         tuple(
                                 "queue-memory",
                                 "a",
-                                "Queue a takes 600 KiB of memory, and all queues take 70 % of the budget of 1,024 KiB."),
+                                "Queue a takes 600.0 KiB of memory, and all queues take 70 % of the budget of 1.0 MiB."),
                         tuple(
                                 "queue-disk",
                                 "b",
-                                "Queue b takes 1,024 MiB of the disk of node-1, and all queues take 70 % of the space that is available to them."));
+                                "Queue b takes 1.0 GiB of the disk of node-1, and all queues take 70 % of the space that is available to them."));
         assertThat(findings().get(0).advice()).contains("first on node-2");
     }
 

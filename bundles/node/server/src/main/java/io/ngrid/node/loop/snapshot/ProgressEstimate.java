@@ -1,5 +1,7 @@
 package io.ngrid.node.loop.snapshot;
 
+import io.ngrid.spi.Units;
+
 /** Estimates the remaining time of a long operation from its average rate so far. */
 public final class ProgressEstimate {
     private static final long SECOND = 1_000_000_000L;
@@ -28,18 +30,11 @@ public final class ProgressEstimate {
             return "";
         }
         double rate = (double) (done - initial) / (nowNanos - startNanos);
-        return ", about " + duration((long) Math.ceil((total - done) / rate / SECOND)) + " left";
+        return ", about " + Units.duration(1_000 * (long) Math.ceil((total - done) / rate / SECOND)) + " left";
     }
 
     /** The progress of a transfer in MiB, followed by the remaining time. */
     String describeBytes(long done, long total, long nowNanos) {
         return (done >> 20) + " of " + (total >> 20) + " MiB" + remaining(done, total, nowNanos);
-    }
-
-    private static String duration(long seconds) {
-        if (seconds < 120) {
-            return seconds + " s";
-        }
-        return seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
     }
 }
