@@ -10,6 +10,7 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.spi.Backoff;
 import io.ngrid.spi.FeatureLevel;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -68,7 +69,8 @@ final class Acquisition {
     }
 
     private @Nullable RenewedLock repeat(long deadline) throws InterruptedException {
-        for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(2 * pause, Waits.SECOND)) {
+        Backoff backoff = new Backoff(FIRST_PAUSE_NANOS, Waits.SECOND);
+        while (true) {
             checkAllowed();
             Result.Locked locked;
             try {
@@ -77,7 +79,7 @@ final class Acquisition {
                 if (deadline - System.nanoTime() <= 0) {
                     throw outage.error;
                 }
-                TimeUnit.NANOSECONDS.sleep(Math.min(pause, deadline - System.nanoTime()));
+                TimeUnit.NANOSECONDS.sleep(Math.min(backoff.nextNanos(), deadline - System.nanoTime()));
                 continue;
             }
             if (locked.token() != 0) {
@@ -86,7 +88,7 @@ final class Acquisition {
                 return null;
             }
             long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
-            runtime.waiters.await(action.lock(), remaining, pause, deadline, cancelled);
+            runtime.waiters.await(action.lock(), remaining, backoff.nextNanos(), deadline, cancelled);
         }
     }
 

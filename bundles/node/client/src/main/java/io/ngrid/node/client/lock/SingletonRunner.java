@@ -5,6 +5,7 @@ import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.Printable;
 import io.ngrid.api.SingletonRegistration;
+import io.ngrid.spi.Backoff;
 import io.ngrid.spi.callback.ListenerThread.Call;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
@@ -102,16 +103,15 @@ final class SingletonRunner implements SingletonRegistration {
     private void run() {
         runtime.singletons.add(this);
         setInterruptible(true);
-        long backoff = Waits.SECOND;
+        Backoff backoff = new Backoff(Waits.SECOND, MAX_BACKOFF_NANOS);
         while (!isClosed()) {
             RenewedLock lock = acquire();
             if (lock != null && serve(lock)) {
-                backoff = Waits.SECOND;
+                backoff.reset();
             }
             // The pause gives other instances the first chance.
-            long deadline = Waits.deadline(lock == null ? Waits.SECOND : backoff);
+            long deadline = Waits.deadline(lock == null ? Waits.SECOND : backoff.nextNanos());
             Waits.until(deadline, this::awaitClose);
-            backoff = lock == null ? backoff : Math.min(2 * backoff, MAX_BACKOFF_NANOS);
         }
     }
 
