@@ -19,6 +19,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.transport.Transport;
@@ -55,6 +56,9 @@ final class NodeContext implements ProxyLink.Host {
     /** Receives management messages on the event loop, and must not block. */
     volatile BiConsumer<NodeId, byte[]> management = (from, body) -> {};
 
+    /** Set before the start completes. The storage owns it. */
+    volatile @Nullable Disk disk;
+
     private @Nullable Storage storage;
     private volatile @Nullable Transport transport;
     private @Nullable PeerDispatcher dispatcher;
@@ -89,7 +93,9 @@ final class NodeContext implements ProxyLink.Host {
         StorageOptions options =
                 StorageOptions.of(config.nodeId(), config.durability()).withKnownLevel(dependencies.knownLevel());
         try {
-            storage = dependencies.storage().open(dependencies.disk().open(), options, dependencies.random());
+            Disk opened = dependencies.disk().open();
+            disk = opened;
+            storage = dependencies.storage().open(opened, options, dependencies.random());
         } catch (IOException e) {
             throw new ConfigurationException(
                     "data.directory = " + config.dataDirectory() + " cannot be used: " + e.getMessage(), e);

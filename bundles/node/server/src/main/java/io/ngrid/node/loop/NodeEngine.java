@@ -18,6 +18,7 @@ import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
@@ -26,6 +27,7 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -325,6 +327,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** The reason why the locally applied state must not be read, if any [R6]. */
     public Optional<String> distrustReason() {
         return node.published.distrustReason();
+    }
+
+    /** The data directory of a started node, only for reading its space. */
+    public Disk disk() {
+        return Objects.requireNonNull(node.disk);
     }
 
     /** The reason why the TLS files on disk are not in use; empty if they are. */

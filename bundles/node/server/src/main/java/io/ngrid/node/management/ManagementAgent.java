@@ -19,7 +19,7 @@ import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.OverdueSingleton;
 import io.ngrid.spi.view.SetupProblem;
-import java.io.File;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -308,10 +308,13 @@ public final class ManagementAgent implements AutoCloseable {
     }
 
     private void accessDisk() {
-        File directory = config.dataDirectory().toFile();
-        long total = directory.getTotalSpace(); // 0 on failure
-        freeBytes = total == 0 ? -1 : directory.getUsableSpace();
-        totalBytes = total == 0 ? -1 : total;
+        try {
+            totalBytes = engine.disk().totalBytes();
+            freeBytes = engine.disk().usableBytes();
+        } catch (IOException e) { // the report shows the space as unknown
+            freeBytes = -1;
+            totalBytes = -1;
+        }
         if (file != null && unsaved.getAndSet(false) && !file.write(events.entries())) {
             unsaved.set(true);
         }
