@@ -67,6 +67,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
     private final EventLog events = new EventLog();
+    private final OutageEvents outages = new OutageEvents(events, this::audit);
     private final @Nullable EventFile file;
     private final TaskTimer exchange;
     private final TaskTimer disk;
@@ -217,6 +218,7 @@ public final class ManagementAgent implements AutoCloseable {
     private void report() {
         statusChanged();
         NodeStatus status = status();
+        outages.observe(status);
         NodeMeters meters = engine.meters();
         long now = System.nanoTime();
         String self = status.node().value();
