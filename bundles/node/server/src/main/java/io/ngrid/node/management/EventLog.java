@@ -9,9 +9,6 @@ import java.util.List;
  * The cluster's events: a bounded set that nodes merge. Every node keeps the same {@linkplain EventRetention selection} of a union, so the sets converge without a leader. Thread-safe.
  */
 final class EventLog {
-    /** The feature level from which all nodes keep significant events in addition to the recent ones. */
-    private static final int SIGNIFICANT_EVENTS_LEVEL = 10;
-
     /** An event with its unique ID, which orders those that one node records in the same millisecond */
     record Entry(long id, ClusterEvent event) {}
 
@@ -44,27 +41,10 @@ final class EventLog {
         return entries;
     }
 
-    /**
-     * The digest to report. While nodes of release 1.4 may be present, it covers only the events that they keep; otherwise they would resend
-     * theirs forever.
-     */
-    long digest(int featureLevel) {
-        return featureLevel >= SIGNIFICANT_EVENTS_LEVEL ? digest(entries, 1) : digest();
-    }
-
-    /** The digest of the recent events. */
+    /** Covers only the recent events, as in earlier releases; otherwise their nodes would resend all events forever. */
     long digest() {
-        return digest(EventRetention.recent(entries), 0);
-    }
-
-    /** Whether a peer that reports this digest needs nothing from this node. The two kinds of digest differ even for the same events. */
-    boolean matches(long digest) {
-        return digest == digest(SIGNIFICANT_EVENTS_LEVEL) || digest == digest();
-    }
-
-    private static long digest(List<Entry> entries, long seed) {
-        long digest = seed;
-        for (Entry entry : entries) {
+        long digest = 0;
+        for (Entry entry : EventRetention.recent(entries)) {
             digest = (digest ^ entry.id()) * 0x9E37_79B9_7F4A_7C15L;
             digest ^= digest >>> 32;
         }

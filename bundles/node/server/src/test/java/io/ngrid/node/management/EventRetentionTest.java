@@ -77,14 +77,14 @@ class EventRetentionTest {
             for (int i = 0; i < all.size(); i += 200) {
                 (random.nextBoolean() ? first : second).merge(all.subList(i, i + 200));
             }
-            assertThat(first.matches(second.digest(10))).isFalse();
+            assertThat(first.digest()).isNotEqualTo(second.digest());
 
             List<Entry> sent = first.entries();
             first.merge(second.entries());
             second.merge(sent);
 
             assertThat(first.entries()).isEqualTo(second.entries()).isEqualTo(whole.entries());
-            assertThat(first.matches(second.digest(10))).isTrue();
+            assertThat(first.digest()).isEqualTo(second.digest());
             assertThat(first.merge(all)).isFalse();
         }
     }
@@ -94,20 +94,13 @@ class EventRetentionTest {
         List<Entry> all = mixed(new Random(1), 8_000);
         List<Entry> old = keptByRelease14(all.stream().filter(entry -> entry.id() % 2 == 0));
         log.merge(all.stream().filter(entry -> entry.id() % 2 != 0).toList());
-        assertThat(log.matches(digestOfRelease14(old))).isFalse();
+        assertThat(log.digest()).isNotEqualTo(digestOfRelease14(old));
 
         log.merge(old);
         old = keptByRelease14(Stream.concat(old.stream(), log.entries().stream()));
 
         assertThat(log.entries()).hasSizeGreaterThan(old.size());
-        assertThat(log.digest(9)).isEqualTo(digestOfRelease14(old));
-        assertThat(log.matches(digestOfRelease14(old))).isTrue();
-
-        EventLog upgraded = new EventLog();
-        upgraded.merge(old);
-        assertThat(log.matches(upgraded.digest(10)))
-                .as("an upgraded node still lacks the older events")
-                .isFalse();
+        assertThat(log.digest()).isEqualTo(digestOfRelease14(old));
     }
 
     @Test
