@@ -32,7 +32,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, Lis
     private static final long DAY_MILLIS = 86_400_000;
 
     void check(NodeStatus status, long nowMillis) {
-        if (node.role() == MemberRole.REMOVED) {
+        if (node.role() == MemberRole.REMOVED && !node.local()) {
             return;
         }
         checkState(status.quorums());
