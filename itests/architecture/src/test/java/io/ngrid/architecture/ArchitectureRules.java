@@ -17,10 +17,13 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +56,22 @@ record ArchitectureRules(String base) {
 
     /** The packages of the pure cores. */
     static final List<String> CORES = List.of("election.core", "replication.core");
+
+    /** The packages whose public classes applications use, without their subpackages. */
+    private static final Set<String> PUBLIC_PACKAGES = Set.of("api", "amqp", "management", "testing");
+
+    /** The entry points for plain Java in other packages. The classes in their signatures count as used. */
+    private static final Set<String> PUBLIC_CLASSES = Set.of(
+            "amqp.server.AmqpServers",
+            "spi.view.TextOperations",
+            "json.JsonCodecs",
+            "node.NGridBackups",
+            "node.NGridNodes",
+            "storage.NQueue");
+
+    /** A container instantiates the classes that have one of these. */
+    private static final Set<String> ROOT_ANNOTATIONS = Set.of(
+            "org.osgi.service.component.annotations.Component", "org.apache.karaf.shell.api.action.lifecycle.Service");
 
     /** The JDK packages that a core may use. The others provide threads, locks, sockets or files, or are not needed. */
     private static final String[] PURE_PACKAGES = {
@@ -164,6 +183,47 @@ record ArchitectureRules(String base) {
                         "belong to " + module, slice -> (slice.getNamePart(1) + ".").startsWith(module + ".")))
                 .should()
                 .beFreeOfCycles();
+    }
+
+    /** Every class is reachable from a component, a command, a service provider, a main method or the public API. */
+    ArchRule connectedClasses() {
+        return classes().that().areTopLevelClasses().should(new ArchCondition<>("be used by the product") {
+            private Set<String> used = Set.of();
+
+            @Override
+            public void init(Collection<JavaClass> topLevel) {
+                used = Reachability.from(
+                        ArchitectureRules.this::isRoot,
+                        topLevel.stream()
+                                .flatMap(type -> type.getPackage().getClasses().stream())
+                                .filter(type -> !type.isArray())
+                                .collect(Collectors.toSet()));
+            }
+
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                if (!used.contains(type.getName())) {
+                    events.add(SimpleConditionEvent.violated(
+                            type, type.getName() + " is unused: connect it, delete it, or move it to the tests"));
+                }
+            }
+        });
+    }
+
+    private boolean isRoot(JavaClass type) {
+        String name = type.getName().substring(base.length() + 1);
+        return type.getSimpleName().equals("package-info")
+                || PUBLIC_CLASSES.contains(name)
+                || (isPublic(type) && PUBLIC_PACKAGES.contains(name.replaceFirst("\\.[^.]+$", "")))
+                || ROOT_ANNOTATIONS.stream().anyMatch(type::isAnnotatedWith)
+                || type.tryGetMethod("main", String[].class).isPresent()
+                || type.getAllRawInterfaces().stream().anyMatch(service -> provides(type, service));
+    }
+
+    private static boolean provides(JavaClass type, JavaClass service) {
+        return ArchitectureRules.class.getResource("/META-INF/services/" + service.getName()) != null
+                && ServiceLoader.load(service.reflect()).stream()
+                        .anyMatch(provider -> type.isEquivalentTo(provider.type()));
     }
 
     private String within(String module) {

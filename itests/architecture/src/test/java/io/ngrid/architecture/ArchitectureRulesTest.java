@@ -11,6 +11,7 @@ import com.tngtech.archunit.lang.EvaluationResult;
 import io.ngrid.architecture.planted.election.core.Impure;
 import io.ngrid.architecture.planted.election.core.Pure;
 import io.ngrid.architecture.planted.replication.core.Stray;
+import io.ngrid.architecture.planted.testing.parts.Entry;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -141,6 +142,22 @@ class ArchitectureRulesTest {
                         violation -> assertThat(violation).contains("ExposedQueue.index()"),
                         violation -> assertThat(violation).contains("ExposedQueue.times"),
                         violation -> assertThat(violation).contains("ExposedQueue$Log", "Iterable"));
+    }
+
+    @Test
+    void productUsesEveryClass() {
+        RULES.connectedClasses().check(BUNDLES);
+    }
+
+    @Test
+    void detectsUnusedClassAndClassesThatOnlyUseEachOther() {
+        JavaClasses parts = new ClassFileImporter().importPackagesOf(Entry.class);
+
+        assertThat(violations(PLANTED_RULES.connectedClasses(), parts))
+                .satisfiesExactlyInAnyOrder(
+                        violation -> assertThat(violation).contains("parts.OnlyTested "),
+                        violation -> assertThat(violation).contains("parts.Ping "),
+                        violation -> assertThat(violation).contains("parts.Pong "));
     }
 
     @Test
