@@ -82,6 +82,8 @@ class PlantedConditionsTest {
         DistributedQueue<String> exports = queue("exports");
         assertThat(exports.receive(Duration.ofMillis(1), HOUR)).isEmpty(); // its consumer then makes no further call
         exports.put("e");
+        DistributedQueue<String> forgotten = queue("forgotten");
+        forgotten.put("f");
 
         Predicate<Finding> aboutQueues = finding -> finding.subject() == Finding.Subject.QUEUE;
         eventually()
@@ -92,7 +94,8 @@ class PlantedConditionsTest {
                                 tuple("payments", "key-blocked", 1L),
                                 tuple("mails", "retrying", 1L),
                                 tuple("reports", "handler-hung", 1L),
-                                tuple("exports", "stalled", -1L)));
+                                tuple("exports", "stalled", -1L),
+                                tuple("forgotten", "no-consumer", -1L)));
         Map<String, String> during = scrape();
         assertThat(during)
                 .containsEntry("ngrid_queue_blocked_elements{queue=\"payments\"}", "3.0")
@@ -100,7 +103,7 @@ class PlantedConditionsTest {
                 .containsEntry("ngrid_queue_oldest_age_seconds{queue=\"reminders\"}", "0.0");
 
         finish.countDown();
-        Stream.of(payments, mails, exports).forEach(DistributedQueue::clear);
+        Stream.of(payments, mails, exports, forgotten).forEach(DistributedQueue::clear);
         eventually().until(() -> monitoring.findings().stream().noneMatch(aboutQueues));
         worker.close();
         assertAlerts(during, scrape(), "alertname=\"NGridQueueStuck\"", 4);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.architecture.ManagedNode.Effect;
 import io.ngrid.architecture.ManagementChannels.Outcome;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -65,9 +67,15 @@ class RolesTest {
         assertThat(node.effects()).as("without a role").isEmpty();
 
         for (Map.Entry<List<String>, Set<Effect>> role : ALLOWED.entrySet()) {
+            List<ClusterEvent> before = node.view.events();
             Outcome outcome = run(role.getKey(), call);
 
             boolean allowed = role.getValue().containsAll(effects);
+            if (allowed && !effects.isEmpty()) {
+                assertThat(node.view.events())
+                        .as("a change is audited")
+                        .anyMatch(event -> event.channel() == channel(call) && !before.contains(event));
+            }
             assertThat(node.effects()).as("%s: %s", role.getKey(), outcome).isEqualTo(allowed ? effects : Set.of());
             if (!allowed) {
                 assertThat(outcome).as("%s", role.getKey()).isEqualTo(Outcome.FORBIDDEN);
@@ -76,6 +84,13 @@ class RolesTest {
                         .isEqualTo(ManagementOperations.REFUSED.contains(call) ? Outcome.FAILED : Outcome.DONE);
             }
         }
+    }
+
+    private static Actor.Channel channel(String call) {
+        String operation = ManagementChannels.operation(call);
+        return operation.startsWith("POST ")
+                ? Actor.Channel.HTTP
+                : operation.contains(".") ? Actor.Channel.JMX : Actor.Channel.SHELL;
     }
 
     private static Outcome run(List<String> roles, String call) throws Exception {

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.Hashtable;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +20,7 @@ import org.osgi.framework.ServiceReference;
 /** Which of the configurations that File Install derives from file names take effect. */
 class EtcFilesIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
+    private static final String MANAGEMENT = "(objectClass=io.ngrid.spi.admin.Management)";
 
     @TempDir
     Path directory;
@@ -60,22 +64,52 @@ class EtcFilesIT {
             ServiceReference<?> queue = container.reference("(ngrid.queue=c)");
             BundleContext user = container.bundle("io.ngrid.json").getBundleContext();
             assertThat(user.getService(queue)).isNotNull();
+            container.configure("io.ngrid.queue~e", Map.of("name", "e", "capacity", "many"));
+            container.configure("io.ngrid.queue~f", Map.of("name", "f", "capacity", "1"));
             Object node = container.service(NODE);
-            Method reports = node.getClass().getMethod("reports");
-            reports.setAccessible(true);
+            await().atMost(Timeouts.HANG)
+                    .until(() -> call(node, "queues").toString().contains("name=f,"));
+            container.configure("io.ngrid.queue~f", Map.of("name", "f", "capacity", "2"));
+            registerListener(container, Map.of("ngrid.queue", "f", "ngrid.concurrency", "many"));
+            Object monitoring = call(container.service(MANAGEMENT), "monitoring");
 
             await().atMost(Timeouts.HANG)
-                    .untilAsserted(() -> assertThat(reports.invoke(node).toString())
+                    .untilAsserted(() -> assertThat(call(node, "reports").toString())
                             .contains(
                                     "io.ngrid.queue.dotted", "io.ngrid.queues", "rename it to io.ngrid.queue-NAME.cfg")
                             .contains("queue c cannot be used by bundle io.ngrid.json")
                             .doesNotContain("queue d"));
+            List<String> codes =
+                    List.of("file-ignored", "codec-missing", "file-refused", "file-differs", "listener-refused");
+            await().atMost(Timeouts.HANG)
+                    .untilAsserted(() -> assertThat((List<?>) call(monitoring, "findings"))
+                            .map(finding -> call(finding, "code"))
+                            .containsAll(codes));
+            container.unconfigure("io.ngrid.queue~f");
             container.unconfigure("io.ngrid.queue.dotted");
             container.unconfigure("io.ngrid.queues~x");
             user.ungetService(queue);
             await().atMost(Timeouts.HANG)
-                    .until(() -> reports.invoke(node).toString().contains("problems=[]"));
+                    .until(() -> call(node, "reports").toString().contains("problems=[]"));
         }
+    }
+
+    /** The classes of the bundles differ from those on the class path. */
+    private static Object call(Object target, String name) throws ReflectiveOperationException {
+        Method method = target.getClass().getMethod(name);
+        method.setAccessible(true);
+        return method.invoke(target);
+    }
+
+    private static void registerListener(Container container, Map<String, String> properties)
+            throws ClassNotFoundException {
+        Bundle bundle = container.bundle("io.ngrid.json");
+        Class<?> type = bundle.loadClass("io.ngrid.api.QueueListener");
+        Object listener = Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (self, method, arguments) -> method.invoke(type, arguments)); // it only gets the calls of Object
+        bundle.getBundleContext().registerService(type.getName(), listener, new Hashtable<>(properties));
     }
 
     @Test

@@ -260,6 +260,7 @@ class SearchTest {
                 .extracting(Status::changed, Status::skipped)
                 .containsExactly(1L, 3L);
         assertThat(texts(all("changed"))).containsExactly("x held", "x failed", "x blocked");
+        assertThat(events("changed")).extracting(ClusterEvent::action).containsExactly("search-delete");
         queue.clear();
         queue.offer("x new");
         assertThat(apply(again, Action.DELETE, ""))

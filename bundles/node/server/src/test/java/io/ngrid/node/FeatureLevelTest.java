@@ -2,6 +2,7 @@ package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codec;
@@ -19,6 +20,7 @@ import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
@@ -210,6 +212,10 @@ class FeatureLevelTest {
                 .until(() -> node(1).leader().equals(Optional.of(node(3).id())) && node(1).epoch() == node(3).epoch());
         assertThat(((NodeView) node(1)).upgrade(false)).isEqualTo("the cluster goes from feature level 0 to " + NEW);
         await().atMost(TIMEOUT).until(() -> level(1) == NEW && level(2) == NEW && level(3) == NEW);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(node(1).events())
+                        .extracting(ClusterEvent::action, ClusterEvent::result)
+                        .contains(tuple("level-raised", "from 0 to " + NEW)));
         offerOn(3, "six");
 
         node(2).close();

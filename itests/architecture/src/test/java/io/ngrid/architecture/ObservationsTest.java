@@ -1,0 +1,90 @@
+package io.ngrid.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Every event and finding in the manual has a test that sees it on a running node. A test with a made-up status passes even if the
+ * product never reaches the code. {@link LiveConditionsTest} checks the metrics directly.
+ */
+class ObservationsTest {
+    private static final String TABLE = "itests/architecture/src/test/resources/observations.txt";
+
+    record Row(String kind, String name, String testClass, String method) {}
+
+    @Test
+    void everyEventOfTheManualIsObserved() {
+        Set<String> events = names("`([a-z]+(?:-[a-z]+)+)`", Manual.read("docs/audit.md"));
+        events.addAll(names("\\bevents? `([a-z]+(?:-[a-z]+)+)`", manual()));
+
+        assertThat(observed("event")).as("the events in " + TABLE).isEqualTo(events);
+    }
+
+    @Test
+    void everyFindingOfTheManualIsObserved() {
+        String page = Manual.read("docs/monitoring.md");
+        String section = page.substring(page.indexOf("## Findings"), page.indexOf("## Latencies"));
+        Set<String> findings = names("`([a-z-]+)`", String.join("", names("(?m)^- ([^:]+):", section)));
+        findings.addAll(names("\\bfindings?\\s`([a-z-]+)`", manual()));
+
+        assertThat(observed("finding")).as("the findings in " + TABLE).isEqualTo(findings);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void recordedTestExistsAndNamesIt(Row row) {
+        List<Path> files = Manual.files(".*/src/test/java/.*/" + row.testClass() + "\\.java");
+        assertThat(files).hasSize(1);
+        String source = Manual.read(files.get(0));
+
+        assertThat(source).doesNotContain("@Disabled");
+        assertThat(names("(?s)@Test\\n(?:    @[^\\n]*\\n)*    void " + row.method() + "\\((.*?)\\n    }\\n", source))
+                .as("the test method")
+                .singleElement()
+                .asString()
+                .contains('"' + row.name() + '"');
+    }
+
+    /** Histograms appear under the name of their family. */
+    static Set<String> documentedMetrics() {
+        Set<String> metrics = names("\\b(ngrid_\\w+?)(?:_bucket)?\\b", manual());
+        assertThat(metrics).contains("ngrid_node_running");
+        return metrics;
+    }
+
+    static Stream<Row> rows() {
+        return Manual.read(TABLE)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split("[ #]+"))
+                .map(words -> new Row(words[0], words[1], words[2], words[3]));
+    }
+
+    private static Set<String> observed(String kind) {
+        return rows().filter(row -> row.kind().equals(kind))
+                .map(Row::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static String manual() {
+        return Manual.files("README\\.md|docs/.*\\.md").stream()
+                .map(Manual::read)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static Set<String> names(String regex, String text) {
+        return Manual.matches(Pattern.compile(regex), text).stream()
+                .map(match -> match.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,102 @@
+package io.ngrid.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.management.service.ManagementService;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Timeouts;
+import io.ngrid.transport.NettyTransportFactory;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.awaitility.core.ConditionFactory;
+
+/** A real node with its management service, on a disk whose faults and free space the test controls. */
+final class WatchedNode implements AutoCloseable {
+    private static final long DISK_BYTES = 50L << 30;
+
+    final MemoryDisk disk;
+    final NGridNode node;
+    final NodeView view;
+    final ManagementService management;
+    volatile long freeBytes = DISK_BYTES;
+
+    WatchedNode(NGridConfig config, MemoryDisk disk) throws IOException {
+        this.disk = disk;
+        Files.createDirectories(config.dataDirectory()); // for the file of events
+        Disk sized =
+                overriding(Disk.class, disk, Map.of("usableBytes", () -> freeBytes, "totalBytes", () -> DISK_BYTES));
+        node = NGridNodes.start(
+                config,
+                new NettyTransportFactory(),
+                new CoreElectionFactory(),
+                new CoreReplicationFactory(),
+                overriding(StorageFactory.class, new NqueueStorageFactory(), Map.of("disk", () -> sized)));
+        view = (NodeView) node;
+        management = new ManagementService(view, List::of);
+    }
+
+    private static <T> T overriding(Class<T> type, T target, Map<String, Supplier<Object>> results) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
+            Supplier<Object> result = results.get(method.getName());
+            try {
+                return result == null ? method.invoke(target, args) : result.get();
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }));
+    }
+
+    static ConditionFactory eventually() {
+        return await().atMost(Timeouts.HANG).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(30));
+    }
+
+    /** @param name the node or queue that it concerns; empty for the cluster */
+    void awaitFinding(String code, String name) {
+        eventually().untilAsserted(() -> assertThat(findings(code)).contains(name));
+    }
+
+    void awaitEndOf(String code) {
+        eventually().untilAsserted(() -> assertThat(findings(code)).isEmpty());
+    }
+
+    List<String> findings(String code) {
+        return management.monitoring().allFindings().stream()
+                .filter(finding -> finding.code().equals(code))
+                .map(Finding::name)
+                .toList();
+    }
+
+    void awaitEvent(String action, String target) {
+        eventually()
+                .untilAsserted(() -> assertThat(view.events())
+                        .filteredOn(event -> event.action().equals(action))
+                        .extracting(ClusterEvent::target)
+                        .as("%s in %s", action, view.events())
+                        .contains(target));
+    }
+
+    @Override
+    public void close() {
+        disk.clearFaults();
+        management.close();
+        node.close();
+    }
+}
