@@ -176,6 +176,8 @@ Import-Package: ${ngrid-imports}, *
             <configuration>
               <!-- Only the packages that users program against. -->
               <sourceFileIncludes>
+                <include>io/ngrid/amqp/*.java</include>
+                <include>io/ngrid/amqp/server/AmqpServers.java</include>
                 <include>io/ngrid/api/*.java</include>
                 <include>io/ngrid/json/*.java</include>
                 <include>io/ngrid/management/*.java</include>

@@ -22,13 +22,17 @@ import java.util.function.LongConsumer;
 
 /**
  * Calls whose results differ from feature level 10 on. {@link Release#LEVEL_9} leaves them in the log after its checkpoint, so a replay
- * reaches its hashes only if they still have their old results at level 9. The assertions state those results.
+ * reaches its hashes only if they still have their old results at level 9. {@link Release#LEVEL_10} does the same with the new
+ * results. The assertions state both.
  */
 final class ChangedAtLevel10 {
     /** Less than the 5 s for which nothing expires after a new leader's first entry [Q8]. */
     private static final Duration DEADLINE = Duration.ofSeconds(4);
 
     private final NGridNode node;
+    private final boolean changed = Release.running().level() >= Release.LEVEL_10.level();
+    private final List<String> orderAfterReturn =
+            changed ? List.of("first", "second", "third") : List.of("second", "first", "third");
 
     ChangedAtLevel10(NGridNode node) {
         this.node = node;
@@ -44,11 +48,9 @@ final class ChangedAtLevel10 {
         // The hash shows the order of a key only once its elements are taken.
         DistributedQueue<String> polled = node.queue(prefix + "-polled", Codecs.string());
         returnDeadLetter(polled, sequence -> polled.redrive(1));
-        assertThat(List.of(polled.remove(), polled.remove(), polled.remove()))
-                .containsExactly("second", "first", "third");
+        assertThat(List.of(polled.remove(), polled.remove(), polled.remove())).isEqualTo(orderAfterReturn);
         returnDeadLetter(polled, sequence -> polled.admin().retry(sequence));
-        assertThat(List.of(polled.remove(), polled.remove(), polled.remove()))
-                .containsExactly("second", "first", "third");
+        assertThat(List.of(polled.remove(), polled.remove(), polled.remove())).isEqualTo(orderAfterReturn);
         recreate(prefix + "-recreated");
     }
 
@@ -71,7 +73,7 @@ final class ChangedAtLevel10 {
             queue.offer(padded("without a key"), OfferOptions.NONE);
             if (delivery != null && first.equals("in-flight")) {
                 delivery.ack();
-                assertThat(queue.peek()).isEqualTo(padded("blocked"));
+                assertThat(queue.peek()).isEqualTo(padded(changed ? "may find none ready" : "blocked"));
             }
         }
     }
@@ -80,14 +82,13 @@ final class ChangedAtLevel10 {
         return text + ".".repeat(100 - text.length());
     }
 
-    private static void returnDeadLetter(DistributedQueue<String> queue, LongConsumer requeue)
-            throws InterruptedException {
+    private void returnDeadLetter(DistributedQueue<String> queue, LongConsumer requeue) throws InterruptedException {
         long sequence = queue.offer("first", key("a")).sequence();
         queue.offer("second", key("a"));
         queue.offer("third", key("a"));
         receive(queue).reject("rejected by mistake");
         requeue.accept(sequence);
-        assertThat(queue.peek()).isEqualTo("second");
+        assertThat(queue.peek()).isEqualTo(orderAfterReturn.get(0));
     }
 
     private void recreate(String name) {
@@ -99,9 +100,9 @@ final class ChangedAtLevel10 {
         DistributedQueue<String> queue = node.queue(name, Codecs.string());
         assertThat(queue.offer("cancelled by the old sequence", OfferOptions.NONE)
                         .sequence())
-                .isEqualTo(old);
+                .isEqualTo(changed ? old + 1 : old);
         queue.add("ready");
-        assertThat(queue.cancel(old)).isTrue();
+        assertThat(queue.cancel(old)).isEqualTo(!changed);
     }
 
     /** Starts a delay, a retry wait, a lease and both kinds of TTL. */

@@ -2,6 +2,7 @@ package io.ngrid.itests.processes;
 
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
@@ -129,6 +130,7 @@ final class ClusterDump {
         Codec<?> codec = switch (name) {
             case "string" -> Codecs.string();
             case "bytes" -> Codecs.bytes();
+            case "ngrid.amqp" -> AmqpMessage.codec();
             case "json" -> json(classes(classes));
             default -> Codecs.kryo(ClusterDump.class.getClassLoader(), classes(classes));
         };
@@ -182,6 +184,8 @@ final class ClusterDump {
             return "Map" + entries;
         } else if (object instanceof Optional<?> optional) {
             return "Optional" + joined(optional.stream());
+        } else if (object.getClass().getName().equals("io.ngrid.api.AmqpMessage")) { // older releases lack the class
+            return MessagingProbe.text(object);
         } else if (object.getClass().getName().startsWith("java.")) {
             return object.getClass().getSimpleName() + " " + object;
         }

@@ -126,11 +126,15 @@ class HotUpgradeIT {
         startCluster(old, Map.of());
 
         upgradeAndRollBack(Release.LEVEL_5, old, built);
-        Kar last = ReleasedKar.assemble(Release.LEVEL_9, built, karafs.directory());
+        Kar last = ReleasedKar.assemble(Release.LAST, built, karafs.directory());
         returnTo(last, built);
-        raiseFeatureLevel(Release.LEVEL_9);
+        // The last step of the level is left to this build, even if the last release could take it.
+        Release level = Release.LAST.hasLowerLevel() ? Release.LAST : Release.LEVEL_5;
+        if (level == Release.LAST) {
+            raiseFeatureLevel(level);
+        }
         upgradeWithNewApi(last, built);
-        assertLevel(Release.LEVEL_9);
+        assertLevel(level);
         for (ShopContainer node : nodes) {
             assertThat(node.bundles().keySet()).as("an upgrade opens no port").noneMatch(url -> url.contains("amqp"));
         }
@@ -146,16 +150,18 @@ class HotUpgradeIT {
         assertNothingRepeated.run();
     }
 
-    /** The test above reaches 1.4.0 with the configuration files and the cluster of an older release. */
+    /** The test above reaches the last release with the configuration files and the cluster of an older release. */
     @Test
     @Tag("full")
     void upgradesNewInstallationOfTheLastRelease() throws IOException {
         Kar built = Kar.built();
-        Kar last = ReleasedKar.assemble(Release.LEVEL_9, built, karafs.directory());
+        Kar last = ReleasedKar.assemble(Release.LAST, built, karafs.directory());
         startCluster(last, Map.of());
 
-        upgradeAndRollBack(Release.LEVEL_9, last, built);
-        raiseFeatureLevel(Release.CURRENT);
+        upgradeAndRollBack(Release.LAST, last, built);
+        if (Release.LAST.hasLowerLevel()) {
+            raiseFeatureLevel(Release.CURRENT);
+        }
         checkScripts();
 
         assertNothingLostAndEachOrderBilledOnce();

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -47,7 +46,7 @@ final class Level9Commands {
                         Replay.of(Path.of(command[1]), "node-1").hashes().entrySet().stream()
                                 .map(hash -> hash.getKey() + " " + hash.getValue())
                                 .toList());
-            default -> throw new IllegalArgumentException(Arrays.toString(command));
+            default -> Level10Commands.run(node, command);
         }
     }
 }

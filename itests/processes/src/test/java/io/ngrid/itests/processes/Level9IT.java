@@ -1,14 +1,10 @@
 package io.ngrid.itests.processes;
 
-import static io.ngrid.itests.processes.Release.CURRENT;
 import static io.ngrid.itests.processes.Release.LEVEL_9;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,11 +40,7 @@ class Level9IT extends ReleasedDataCases {
 
     @Test
     void exportImports() throws IOException {
-        Path export = one.directory().resolve("export");
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(LEVEL_9.fixture("export.jsonl.gz")))) {
-            Files.copy(in, export);
-        }
-        start(CURRENT).query("import " + export);
+        importCompressedExport();
 
         assertLoadedOnline();
     }

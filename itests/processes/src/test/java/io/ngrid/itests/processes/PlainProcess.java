@@ -188,7 +188,12 @@ final class PlainProcess {
 
     /** Probes the fixtures of a release, which consumes them. Writes the lines to a file and returns them. */
     List<String> probe(Release release, Path file) throws IOException {
-        query((release == Release.LEVEL_5 ? "probe " : "probe-options ") + file);
+        String command = switch (release) {
+            case FORMAT_1, LEVEL_5 -> "probe";
+            case LEVEL_9 -> "probe-options";
+            case LEVEL_10, CURRENT -> "probe-messaging";
+        };
+        query(command + " " + file);
         return Files.readAllLines(file);
     }
 

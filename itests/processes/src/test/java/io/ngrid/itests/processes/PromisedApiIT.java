@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class PromisedApiIT {
     private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
+            + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+"
             + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
 
     @ParameterizedTest
@@ -42,8 +43,11 @@ class PromisedApiIT {
 
     @Test
     void theComparisonFindsRemovedTypesAndMethods() throws IOException {
-        assertThat(breaks(jars(Release.LEVEL_9), jars(Release.FORMAT_1), PROMISED))
+        assertThat(breaks(jars(Release.LAST), jars(Release.FORMAT_1), PROMISED))
                 .contains(
+                        "io.ngrid.amqp.AmqpConfig$Builder",
+                        "io.ngrid.amqp.server.AmqpServers",
+                        "io.ngrid.testing.TestNode",
                         "io.ngrid.json.JsonCodecs",
                         "io.ngrid.api.QueueListener",
                         "io.ngrid.node.NGridBackups",
@@ -79,7 +83,7 @@ class PromisedApiIT {
     }
 
     private static List<Path> current() throws IOException {
-        List<Path> jars = new ArrayList<>();
+        List<Path> jars = new ArrayList<>(List.of(RepositoryIT.jar("ngrid-testing")));
         for (String artifact : RepositoryIT.bundles()) {
             jars.add(RepositoryIT.jar(artifact));
         }

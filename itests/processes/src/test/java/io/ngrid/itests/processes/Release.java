@@ -22,7 +22,12 @@ enum Release {
     /** Commit ea0598a1, the first with deliveries, backups and exports. */
     LEVEL_5("level-5-ea0598a1", 5),
     /** Release 1.4.0, commit 219de299. */
-    LEVEL_9("level-9-219de299", 9);
+    LEVEL_9("level-9-219de299", 9),
+    /** Release 1.5.0, commit 8116bad9. */
+    LEVEL_10("level-10-8116bad9", 10);
+
+    /** The release before this build. Its level may equal that of this build. */
+    static final Release LAST = LEVEL_10;
 
     private final String fixtures;
     private final int level;
@@ -35,6 +40,11 @@ enum Release {
     /** The highest feature level that it supports. */
     int level() {
         return level;
+    }
+
+    /** Whether an upgrade from it to this build raises the feature level. */
+    boolean hasLowerLevel() {
+        return level < CURRENT.level;
     }
 
     /** The release that this process runs on. */

@@ -10,12 +10,14 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -54,6 +56,7 @@ abstract class ReleasedDataCases {
         assertAllData();
     }
 
+    /** If this build has no higher level, it still has to recover from a kill, and from its own checkpoint. */
     @Test
     void directoryKeepsAllDataWhenLevelIsRaised() throws IOException {
         one.unpack(release, "killed");
@@ -62,9 +65,11 @@ abstract class ReleasedDataCases {
         one.awaitLevel(CURRENT.level());
         assertThat(content()).isEqualTo(recorded("content.txt"));
         one.node(1).kill();
-        one.assertRefusesDirectory(1, release);
-        assertThat(one.logged("belongs to a cluster at feature level " + CURRENT.level()))
-                .isPositive();
+        if (release.hasLowerLevel()) {
+            one.assertRefusesDirectory(1, release);
+            assertThat(one.logged("belongs to a cluster at feature level " + CURRENT.level()))
+                    .isPositive();
+        }
 
         start(CURRENT); // replays the old entries in a directory of the new level
         one.checkpoint(1);
@@ -91,12 +96,22 @@ abstract class ReleasedDataCases {
         assertLoadedOnline();
     }
 
+    final void importCompressedExport() throws IOException {
+        Path export = one.directory().resolve("export");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(release.fixture("export.jsonl.gz")))) {
+            Files.copy(in, export);
+        }
+        start(CURRENT).query("import " + export);
+    }
+
     final void assertLoadedOnline() throws IOException {
         assertElementsAndEntries();
         assertTimers(state());
         List<String> expected = preservedOnline(recorded("probe.txt")).stream()
                 // The element that was in flight is ready again, with its two attempts.
                 .map(line -> line.replace("[redriven=1, ", "[redriven=1, in flight=3, "))
+                // An element that followed another of its key in flight waits for that one again.
+                .map(line -> line.replace("-chosen delayed=1 ", "-chosen delayed=2 "))
                 // Elements are loaded in the order of their offers, which level 9 has not kept for a returned dead
                 // letter.
                 .map(line -> line.replace("[second, first, third]", "[first, second, third]"))
@@ -116,7 +131,7 @@ abstract class ReleasedDataCases {
 
     /** Checks what both online routes preserve, and returns the content. */
     final List<String> assertElementsAndEntries() throws IOException {
-        List<String> expected = recorded("content.txt");
+        List<String> expected = withoutClaims(recorded("content.txt"));
         List<String> content = content();
         GridState state = state();
         assertThat(ClusterDump.maps(content)).isEqualTo(ClusterDump.maps(expected));
@@ -213,8 +228,15 @@ abstract class ReleasedDataCases {
 
     /** An online restore ends leases and locks, renumbers versions and sequences, and copies neither statistics nor deleted names. */
     private static List<String> preservedOnline(List<String> probe) {
-        return probe.stream()
+        return withoutClaims(probe).stream()
                 .filter(line -> !line.matches("(in-flight|versions|totals|deleted|holder|sequences) .*"))
+                .toList();
+    }
+
+    /** The online routes omit the map of connected AMQP clients, which is empty in the fixtures. */
+    private static List<String> withoutClaims(List<String> lines) {
+        return lines.stream()
+                .filter(line -> !line.contains(" ngrid.amqp.claims "))
                 .toList();
     }
 

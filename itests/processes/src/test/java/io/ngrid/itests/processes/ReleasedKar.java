@@ -52,7 +52,9 @@ final class ReleasedKar {
                 entries.put(Kar.path(url), built.artifact(url));
             } else if (!isOfKaraf(url) && !url.contains("/ngrid-example-")) {
                 String name = fileName(url);
-                entries.put(Kar.path(url), name.endsWith(".jar") ? withLibraries(read(name)) : read(name));
+                entries.put(
+                        Kar.path(url),
+                        name.endsWith(".jar") ? withLibraries(url.split("/", -1)[1], read(name)) : read(name));
             }
         }
         for (String url : Kar.urls(built.features())) {
@@ -65,11 +67,11 @@ final class ReleasedKar {
 
     /** The bundles of Karaf's feature scr must match the Karaf that the test runs. */
     private static boolean isOfKaraf(String url) {
-        return url.startsWith("mvn:org.osgi/") || url.startsWith("mvn:org.apache.");
+        return url.matches("mvn:org\\.(osgi|apache\\.felix|apache\\.karaf)[./].*");
     }
 
-    /** Adds the embedded jars that the fixture omits. */
-    private byte[] withLibraries(byte[] bundle) throws IOException {
+    /** Adds the embedded jars that the fixture omits. Where bundles embed different versions of one, each has a directory for it. */
+    private byte[] withLibraries(String artifact, byte[] bundle) throws IOException {
         Map<String, byte[]> files = Kar.unzip(new ByteArrayInputStream(bundle));
         String classPath = new Manifest(new ByteArrayInputStream(files.get(JarFile.MANIFEST_NAME)))
                 .getMainAttributes()
@@ -79,7 +81,7 @@ final class ReleasedKar {
         }
         for (String library : classPath.split(",", -1)) {
             if (library.endsWith(".jar") && !files.containsKey(library)) {
-                files.put(library, read(library));
+                files.put(library, read(artifact + "/" + library, library));
             }
         }
         ByteArrayOutputStream jar = new ByteArrayOutputStream();
@@ -91,12 +93,16 @@ final class ReleasedKar {
         return Path.of(Kar.path(url)).getFileName().toString();
     }
 
-    private byte[] read(String name) throws IOException {
-        for (Path directory : sources) {
-            if (Files.exists(directory.resolve(name))) {
-                return Files.readAllBytes(directory.resolve(name));
+    /** Reads the first of these files that exists. */
+    private byte[] read(String... names) throws IOException {
+        for (String name : names) {
+            for (Path directory : sources) {
+                if (Files.exists(directory.resolve(name))) {
+                    return Files.readAllBytes(directory.resolve(name));
+                }
             }
         }
-        throw new NoSuchFileException(name + " is in none of " + sources + "; run this test with ./mvnw verify");
+        throw new NoSuchFileException(
+                List.of(names) + " is in none of " + sources + "; run this test with ./mvnw verify");
     }
 }

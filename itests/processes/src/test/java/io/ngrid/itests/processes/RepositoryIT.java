@@ -89,6 +89,7 @@ class RepositoryIT {
                 "ngrid-spi",
                 "ngrid-nqueue-storage",
                 "ngrid-management",
+                "ngrid-amqp",
                 "ngrid-testing"
             })
     void aBundleWithPublicClassesHasJavadoc(String artifact) throws IOException {

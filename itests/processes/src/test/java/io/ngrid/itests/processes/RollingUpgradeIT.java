@@ -7,6 +7,7 @@ import io.ngrid.demo.Comparison;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,8 +24,21 @@ class RollingUpgradeIT {
     private final ClientLoad load = new ClientLoad(cluster);
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"CURRENT", "LEVEL_9"})
     void noCallFailsDuringUpgradeAndRollback(Release old) throws IOException {
+        upgradeAndRollBack(old);
+    }
+
+    /** The upgrade from level 5 passes the same level changes. */
+    @Test
+    @Tag("full")
+    void noCallFailsDuringUpgradeFromLevel9() throws IOException {
+        upgradeAndRollBack(Release.LEVEL_9);
+    }
+
+    private void upgradeAndRollBack(Release old) throws IOException {
         boolean hasDeliveries = old.level() >= FeatureLevel.DELIVERIES;
         if (hasDeliveries) {
             load.addJobs();
@@ -36,15 +50,17 @@ class RollingUpgradeIT {
 
         replace(LEADER, Release.CURRENT); // new leader, old followers
         replace(1, Release.CURRENT);
+        useMessaging(old, 2, "old-client");
         cluster.checkpoint(LEADER); // the old version has to start from a checkpoint of the new one
         replace(LEADER, old); // rollback: an old leader and one follower of each release
         replace(2, Release.CURRENT); // old leader, new followers
+        useMessaging(old, 2, "new-client");
         assertThat(cluster.hasRaisedLevel())
                 .as("level raised despite an old node")
                 .isFalse();
         replace(LEADER, Release.CURRENT);
         cluster.awaitLevel(Release.CURRENT.level());
-        assertThat(cluster.hasRaisedLevel()).isTrue();
+        assertThat(cluster.hasRaisedLevel()).isEqualTo(old.hasLowerLevel());
         load.awaitProgress();
 
         assertHealthy();
@@ -58,8 +74,15 @@ class RollingUpgradeIT {
         System.out.println("rolling upgrade from " + old + ": " + comparison.offered() + " elements, longest gap "
                 + comparison.failoverMillis() + " ms, unknown offers=" + comparison.unknownOffers() + " unknown polls="
                 + comparison.unknownPolls());
-        if (old == Release.LEVEL_9) { // FeatureLevelIT covers the oldest release
+        if (old.hasLowerLevel() && old != Release.FORMAT_1) { // FeatureLevelIT covers the oldest release
             assertPeersReject(old);
+        }
+    }
+
+    /** The load uses no topics, priorities or AMQP, and both releases must apply these with the same results too. */
+    private void useMessaging(Release old, int number, String prefix) {
+        if (old.level() >= Release.LEVEL_10.level()) {
+            cluster.node(number).query("stock-messaging " + prefix);
         }
     }
 

@@ -4,6 +4,7 @@ import static io.ngrid.itests.processes.PlainCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.Names;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -40,16 +41,29 @@ class WriteFixtures {
         record(one, release, release.sources().resolve("export.jsonl"));
     }
 
-    /** A second node takes part until it has transferred the leadership, so that the log also has a planned transfer. */
     @Test
     void level9() throws IOException {
-        Release release = Release.LEVEL_9;
+        writeWithTransfer(Release.LEVEL_9);
+    }
+
+    @Test
+    void level10() throws IOException {
+        writeWithTransfer(Release.LEVEL_10);
+    }
+
+    /** A second node takes part until it has transferred the leadership, so that the log also has a planned transfer. */
+    private void writeWithTransfer(Release release) throws IOException {
+        boolean messaging = release.level() >= Release.LEVEL_10.level();
         two.startAll(release);
         two.awaitLevel(release.level());
         PlainProcess second = two.awaitLeader(2);
         PlainProcess node = two.node(1);
         node.query("stock " + DeliveryFixture.CHECKPOINT);
         node.query("stock-options " + DeliveryFixture.CHECKPOINT);
+        if (messaging) {
+            node.query("stock-messaging " + DeliveryFixture.CHECKPOINT);
+            node.query("stock-temporary " + DeliveryFixture.CHECKPOINT);
+        }
         node.query("stock-shared checkpoint-shared");
         two.checkpoint(1);
         try (Stream<Path> files = Files.walk(two.directory().resolve("node-1"))) {
@@ -59,6 +73,10 @@ class WriteFixtures {
         }
         node.query("stock " + DeliveryFixture.TAIL);
         node.query("stock-options " + DeliveryFixture.TAIL);
+        if (messaging) {
+            node.query("stock-messaging " + DeliveryFixture.TAIL);
+            node.query("stock-temporary " + DeliveryFixture.TAIL);
+        }
         node.query("stock-changed changed");
         second.query("deadlines changed-transfer node-1");
         node.query("outlast changed-transfer");
@@ -68,6 +86,9 @@ class WriteFixtures {
         node.query("deadlines changed-restart");
         node.kill();
         started(two, release).query("outlast changed-restart");
+        if (messaging) {
+            two.node(1).query("outlast-temporary " + DeliveryFixture.TAIL);
+        }
         String last = hashOfWholeLog(two);
 
         Path copy = killAndPack(two, release);
@@ -94,7 +115,8 @@ class WriteFixtures {
         assertThat(Replay.of(copy, "node-1").checkpoint().queues().keySet())
                 .as("no periodic checkpoint has covered the tail")
                 .isNotEmpty()
-                .allMatch(name -> name.startsWith(DeliveryFixture.CHECKPOINT));
+                .allMatch(name ->
+                        Names.isTemporary(name) || Names.unqualified(name).startsWith(DeliveryFixture.CHECKPOINT));
         Cleanup.delete(copy); // this build has opened it
         PackedDirectory.unpack(zip, copy);
         return copy;
