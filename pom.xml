@@ -249,6 +249,11 @@
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-testlog</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
         <artifactId>ngrid-testkit</artifactId>
         <version>${project.parent.version}</version>
       </dependency>

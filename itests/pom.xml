@@ -17,6 +17,7 @@
 
   <modules>
     <!-- Always built: Maven resolves the test dependencies of the bundles even when it skips their tests. -->
+    <module>testlog</module>
     <module>testkit</module>
   </modules>
 

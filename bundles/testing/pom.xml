@@ -45,6 +45,11 @@
       <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testlog</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -37,5 +37,10 @@
       <artifactId>ngrid-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testlog</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

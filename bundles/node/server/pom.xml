@@ -98,6 +98,11 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testlog</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -22,10 +22,9 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
+import io.ngrid.testlog.LogCapture;
 import java.beans.ConstructorProperties;
 import java.beans.PropertyChangeSupport;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -93,15 +92,7 @@ class RoundTripTest {
     }
 
     private static List<String> warnings(Runnable action) {
-        PrintStream standardError = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
-            action.run();
-        } finally {
-            System.setErr(standardError);
-        }
-        return log.toString(UTF_8)
+        return LogCapture.during(action)
                 .lines()
                 .filter(line -> line.contains("codec json"))
                 .toList();

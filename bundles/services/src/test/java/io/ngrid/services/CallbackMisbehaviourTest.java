@@ -1,6 +1,5 @@
 package io.ngrid.services;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,8 +9,7 @@ import io.ngrid.node.NGridBackups;
 import io.ngrid.services.CallbackKind.RunsOn;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import io.ngrid.testlog.LogCapture;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.FileSystem;
@@ -29,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,20 +59,19 @@ class CallbackMisbehaviourTest {
     @TempDir
     Path directory;
 
-    private final PrintStream stderr = System.err;
-    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    @AutoClose
+    private final LogCapture log = LogCapture.start();
+
     private final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
     @AfterEach
     void restore() {
         release.complete(true);
-        System.setErr(stderr);
     }
 
     @ParameterizedTest
     @EnumSource
     void misbehaviourIsContained(Misbehaviour misbehaviour) throws Exception {
-        System.setErr(new PrintStream(log, true, UTF_8));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Cell> cells = new ArrayList<>();
         try (SingleNodeFixture grid = new SingleNodeFixture(directory.resolve("data"))) {
@@ -235,14 +233,14 @@ class CallbackMisbehaviourTest {
             switch (misbehaviour) {
                 case THROWS_EXCEPTION, THROWS_ERROR, THROWS_INTERRUPTED -> {
                     if (kind.runsOn == RunsOn.DEDICATED_THREAD) {
-                        until("the failure is logged", () -> log.toString(UTF_8).contains("thrown by " + name));
+                        until("the failure is logged", () -> log.text().contains("thrown by " + name));
                     } else {
                         assertThat(firstOutcome.get()).contains("thrown by " + name);
                     }
                 }
                 case HANGS -> {
                     if (kind.runsOn != RunsOn.CALLER) {
-                        until("the hang is logged", () -> log.toString(UTF_8).contains("ngrid-hung-" + name));
+                        until("the hang is logged", () -> log.text().contains("ngrid-hung-" + name));
                     }
                 }
                 case CALLS_NGRID, CLOSES_ITSELF, SETS_INTERRUPT_FLAG ->

@@ -6,9 +6,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,24 +35,11 @@ class SettingsDiffTest {
         node.queues.add(queue(100, DeliverySettings.UNSET));
         orders.declare(queue(500, DeliverySettings.UNSET), "a.cfg");
 
-        assertThat(captureLog(() -> orders.refreshFrom(node)))
+        assertThat(LogCapture.during(() -> orders.refreshFrom(node)))
                 .contains(
                         "a.cfg differs from the cluster's settings, which take precedence: capacity = 500 (cluster: 100);"
                                 + " to change the cluster: ngrid:queue-set --capacity 500 orders")
                 .doesNotContain("Settings[");
-    }
-
-    /** Captures standard error, which is where tests log. */
-    private static String captureLog(Runnable task) {
-        PrintStream before = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try {
-            task.run();
-        } finally {
-            System.setErr(before);
-        }
-        return log.toString(StandardCharsets.UTF_8);
     }
 
     @Test

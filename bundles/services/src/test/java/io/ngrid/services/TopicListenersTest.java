@@ -19,11 +19,9 @@ import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import io.ngrid.testlog.LogCapture;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
@@ -34,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,8 +55,10 @@ class TopicListenersTest {
 
     private final List<Probe> probes = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<QueueSettings>> queuesWhenReady = new CompletableFuture<>();
-    private final PrintStream originalErr = System.err;
-    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+
+    @AutoClose
+    private final LogCapture log = LogCapture.start();
+
     private volatile NGridNode node;
     private BundleContext context;
     private EventHook stopHook;
@@ -107,7 +108,6 @@ class TopicListenersTest {
 
     @BeforeEach
     void start() throws Exception {
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         context = fake(BundleContext.class, (method, args) -> switch (method) {
             case "getService" -> probes.get(probes.size() - 1);
             case "registerService" -> register(args[0], args[1], args[2]);
@@ -148,10 +148,6 @@ class TopicListenersTest {
     private void startNode() {
         openNode();
         grid.bindNode(node, Map.of(GridServices.OPERATION_TIMEOUT, Timeouts.HANG.toMillis()));
-    }
-
-    private String log() {
-        return log.toString(StandardCharsets.UTF_8);
     }
 
     private List<String> refusals() {
@@ -196,8 +192,6 @@ class TopicListenersTest {
         listeners.deactivate();
         grid.deactivate();
         node.close();
-        System.setErr(originalErr);
-        originalErr.print(log());
     }
 
     private DistributedTopic<String> topic() {
@@ -437,19 +431,19 @@ class TopicListenersTest {
 
         topic().publish("again");
         assertThat(probe.events.take()).isEqualTo("again");
-        assertThat(log()).doesNotContain("ngrid:queue-create");
+        assertThat(log.text()).doesNotContain("ngrid:queue-create");
     }
 
     @Test
     void listenerWarnsWhenItSubscribesItsQueueAgain() {
         startWithTopic();
         new Probe(Map.of("ngrid.subscription", "billing"));
-        assertThat(log()).doesNotContain("again");
+        assertThat(log.text()).doesNotContain("again");
 
         node.changeQueue(QueueSettings.of("orders.billing", "string"));
 
         await().atMost(Timeouts.HANG)
-                .untilAsserted(() -> assertThat(log())
+                .untilAsserted(() -> assertThat(log.text())
                         .containsPattern("WARN.*Probe of bundle.*has subscribed queue orders.billing .* again"));
         assertThat(topic().subscriptions()).hasSize(1);
     }
@@ -461,7 +455,7 @@ class TopicListenersTest {
 
         new Probe(Map.of("ngrid.subscription", "orders.billing", "ngrid.filter", "region=eu"));
 
-        assertThat(log()).contains("ngrid.subscription = billing").doesNotContain("has replaced it");
+        assertThat(log.text()).contains("ngrid.subscription = billing").doesNotContain("has replaced it");
     }
 
     @Test
@@ -505,7 +499,7 @@ class TopicListenersTest {
         grid.bindNode((NGridNode) behind, Map.of());
 
         assertThat(probe.events.take()).isEqualTo("first");
-        assertThat(log().lines().filter(line -> line.contains("orders.late") && line.contains("WARN")))
+        assertThat(log.text().lines().filter(line -> line.contains("orders.late") && line.contains("WARN")))
                 .singleElement()
                 .asString()
                 .contains("late.cfg differs from the cluster's settings");

@@ -1,6 +1,5 @@
 package io.ngrid.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,9 +17,8 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.TopicSettings;
-import java.io.ByteArrayOutputStream;
+import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,18 +105,13 @@ class TestNodeTest {
 
     @Test
     void restartLogsNoWarning() {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        PrintStream original = System.err;
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
+        String log = LogCapture.during(() -> {
             grid.queue("orders", Codecs.string()).offerDelayed("later", Duration.ofDays(100));
             grid.restart();
             grid.advance(Duration.ofDays(40));
             grid.restart();
-        } finally {
-            System.setErr(original);
-        }
-        assertThat(log.toString(UTF_8)).doesNotContain("WARN");
+        });
+        assertThat(log).doesNotContain("WARN");
     }
 
     @Test

@@ -8,12 +8,9 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.testkit.Loss;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.ngrid.testlog.LogCapture;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,25 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @Isolated("replaces System.err")
 class QuorumLogTest {
-    private final PrintStream original = System.err;
-    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+
+    @AutoClose
+    private final LogCapture log = LogCapture.start();
+
     private final SimulatedCluster cluster = new SimulatedCluster(3, 0, 1);
 
-    @BeforeEach
-    void captureLog() {
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-    }
-
-    @AfterEach
-    void restoreLog() {
-        System.setErr(original);
-    }
-
     private List<String> losses() {
-        return log.toString(StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.contains("state=quorum_lost node=node-1"))
-                .toList();
+        return log.linesWith("state=quorum_lost node=node-1");
     }
 
     @ParameterizedTest(name = "as a learner: {0}")

@@ -7,11 +7,9 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.testkit.Timeouts;
-import java.io.ByteArrayOutputStream;
+import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -213,17 +211,13 @@ class LimitsTest extends ScriptedServer {
     void makesRoomForWaitingSocketsBeforeTheHandshakeTimeout() throws IOException {
         assumeTrue(LoggerFactory.getLogger(AmqpServer.class).isWarnEnabled());
         start(config -> config.handshakesMax(1).handshakeTimeout(Duration.ofSeconds(6)));
-        PrintStream original = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try {
+        LogCapture log = LogCapture.start();
+        try (log) {
             RawClient silent = socket();
             socket().startSasl();
             assertThat(silent.rest()).isEmpty();
-        } finally {
-            System.setErr(original);
         }
-        assertThat(log.toString(StandardCharsets.UTF_8)).contains("handshakes.max has been reached");
+        assertThat(log.text()).contains("handshakes.max has been reached");
     }
 
     @Test

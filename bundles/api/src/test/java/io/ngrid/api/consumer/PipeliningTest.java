@@ -1,6 +1,5 @@
 package io.ngrid.api.consumer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,14 +8,14 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,18 +33,17 @@ class PipeliningTest {
     private final Workers<String> workers = new Workers<>();
     private final List<String> handled = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
-    private final ByteArrayOutputStream logged = new ByteArrayOutputStream();
-    private final PrintStream standardError = System.err;
+
+    @AutoClose
+    private final LogCapture log = LogCapture.start();
 
     @BeforeEach
     void delayAcks() {
-        System.setErr(new PrintStream(logged, true, UTF_8));
         orders.delayAcks();
     }
 
     @AfterEach
     void close() {
-        System.setErr(standardError);
         gate.complete(true);
         orders.completeAcks();
         workers.closeAll();
@@ -117,7 +115,7 @@ class PipeliningTest {
         until(() -> orders.log().size() == 2);
         assertThat(orders.log()).containsExactlyInAnyOrder("ack a", "ack b");
         assertThat(handled).containsExactly("a", "b");
-        assertThat(logged.toString(UTF_8)).contains("cannot acknowledge an element, retrying: outcome unknown");
+        assertThat(log.text()).contains("cannot acknowledge an element, retrying: outcome unknown");
     }
 
     @Test
@@ -149,7 +147,7 @@ class PipeliningTest {
         }
         until(() -> orders.log().size() == 2);
         assertThat(handled).containsExactly("a", "b", "a", "b");
-        until(() -> logged.toString(UTF_8)
+        until(() -> log.text()
                 .contains("sequence=1 attempt=1: cannot acknowledge the element because its lease has expired"));
     }
 
@@ -199,7 +197,7 @@ class PipeliningTest {
         until(() -> orders.acksInFlight() == 1);
         consumer.close();
         assertThat(threads(prefetch == 0 ? "1" : "ack")).hasSize(1);
-        assertThat(logged.toString(UTF_8)).doesNotContain("still running");
+        assertThat(log.text()).doesNotContain("still running");
     }
 
     @Test
@@ -212,7 +210,7 @@ class PipeliningTest {
         QueueConsumer consumer = Consumption.start(orders.queue(), ConsumerSettings.DEFAULT, listener, NO_WAIT);
         until(() -> handled.size() == 1);
         consumer.close();
-        assertThat(logged.toString(UTF_8)).contains("ngrid-consumer-orders-1 is still running after close");
+        assertThat(log.text()).contains("ngrid-consumer-orders-1 is still running after close");
     }
 
     @Test

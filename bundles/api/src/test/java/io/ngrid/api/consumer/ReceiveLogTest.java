@@ -7,35 +7,21 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.QueueConsumer;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.ngrid.api.StorageFullException;
+import io.ngrid.testlog.LogCapture;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a consumer logs when its receives fail, and when they succeed again. */
 class ReceiveLogTest {
     private static final ConfigurationException MISSING = new ConfigurationException("no such queue");
+    private static final StorageFullException FULL = new StorageFullException("not executed: storage full");
 
     private final FakeQueue orders = new FakeQueue();
-    private final PrintStream original = System.err;
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    @BeforeEach
-    void captureLog() {
-        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
-    }
-
-    @AfterEach
-    void restoreLog() {
-        System.setErr(original);
-    }
-
-    private String log() {
-        return output.toString(StandardCharsets.UTF_8);
-    }
+    @AutoClose
+    private final LogCapture log = LogCapture.start();
 
     private QueueConsumer start() {
         return Consumption.start(orders.queue(), ConsumerSettings.DEFAULT, element -> {});
@@ -60,11 +46,20 @@ class ReceiveLogTest {
     }
 
     @Test
+    void refusedReceiveIsLoggedOnceAndResumes() {
+        orders.failNext(FULL);
+        orders.failNext(FULL);
+        handleOneElement();
+        assertThat(orders.log()).startsWith("ack a");
+        assertThat(log.text()).containsOnlyOnce("queue=orders: cannot receive, retrying: not executed: storage full");
+    }
+
+    @Test
     void queueThatIsDeclaredJustAfterTheStartIsNotLogged() {
         orders.failNext(MISSING);
         orders.failNext(MISSING);
         handleOneElement();
-        assertThat(log()).doesNotContain("cannot receive");
+        assertThat(log.text()).doesNotContain("cannot receive");
     }
 
     @Test
@@ -74,8 +69,8 @@ class ReceiveLogTest {
             orders.failNext(MISSING);
         }
         try (QueueConsumer unused = start()) {
-            await().forever().until(() -> log().contains("cannot receive"));
+            await().forever().until(() -> log.text().contains("cannot receive"));
         }
-        assertThat(log()).containsOnlyOnce("queue=orders: cannot receive, retrying: no such queue");
+        assertThat(log.text()).containsOnlyOnce("queue=orders: cannot receive, retrying: no such queue");
     }
 }

@@ -13,9 +13,6 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StorageFullException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -99,22 +96,6 @@ class RefusalsTest {
             }
         };
         assertThat(firstSettlement(listener)).isEqualTo("release a");
-    }
-
-    @Test
-    void refusedReceiveIsLoggedOnceAndResumes() {
-        PrintStream original = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try {
-            orders.failNext(FULL);
-            orders.failNext(FULL);
-            assertThat(firstSettlement(element -> {})).isEqualTo("ack a");
-        } finally {
-            System.setErr(original);
-        }
-        assertThat(log.toString(StandardCharsets.UTF_8))
-                .containsOnlyOnce("queue=orders: cannot receive, retrying: not executed: storage full");
     }
 
     @Test

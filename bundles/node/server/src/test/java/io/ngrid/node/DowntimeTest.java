@@ -19,10 +19,8 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Timeouts;
+import io.ngrid.testlog.LogCapture;
 import io.ngrid.transport.NettyTransportFactory;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,17 +109,13 @@ class DowntimeTest {
         try (RunningNode node = start("data", Duration.ZERO)) {
             assertThat(jobs(node).offer("a")).isTrue();
         }
-        PrintStream original = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try (RunningNode node = start("data", Duration.ofDays(31))) {
+        LogCapture log = LogCapture.start();
+        try (log;
+                RunningNode node = start("data", Duration.ofDays(31))) {
             assertThat(await().atMost(TIMEOUT).until(() -> age(node), age -> !age.isZero()))
                     .isLessThan(HOUR);
-        } finally {
-            System.setErr(original);
         }
-        assertThat(log.toString(StandardCharsets.UTF_8))
-                .containsPattern("WARN .*event=downtime_not_counted .*downtime.max");
+        assertThat(log.text()).containsPattern("WARN .*event=downtime_not_counted .*downtime.max");
     }
 
     @Test

@@ -18,8 +18,7 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,17 +50,12 @@ class ClassListsTest {
 
     private final OneNodeGrid grid = new OneNodeGrid();
     private final CatalogClient definitions = new CatalogClient(grid.client, grid.timeoutNanos);
-    private final PrintStream standardError = System.err;
-    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 
-    @BeforeEach
-    void captureLog() {
-        System.setErr(new PrintStream(log, true, UTF_8));
-    }
+    @AutoClose
+    private final LogCapture log = LogCapture.start();
 
     @AfterEach
     void close() {
-        System.setErr(standardError);
         grid.close();
     }
 
@@ -107,10 +101,7 @@ class ClassListsTest {
     }
 
     private List<String> warnings() {
-        return log.toString(UTF_8)
-                .lines()
-                .filter(line -> line.contains(ClassListResolver.class.getSimpleName() + " - "))
-                .toList();
+        return log.linesWith(ClassListResolver.class.getSimpleName() + " - ");
     }
 
     private static void assertRejected(ThrowingCallable call) {
@@ -270,7 +261,7 @@ class ClassListsTest {
 
         definitions.define(new CatalogAction.DefineQueue(QUEUE.withClasses(NAMES), true));
 
-        log.reset();
+        log.clear();
         assertRejected(wrong::poll);
         assertThat(queue(kryo(Debit.class)).poll()).isEqualTo(DEBIT);
         assertThat(warnings()).isEmpty();
