@@ -1,12 +1,11 @@
 package io.ngrid.amqp;
 
-import static org.awaitility.Awaitility.await;
-
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSException;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import org.apache.qpid.protonj2.client.ConnectionOptions;
 import org.apache.qpid.protonj2.client.exceptions.ClientException;
 
 /**
- * Real nodes in this JVM, each with an AMQP server on a fixed free port. Nodes are numbered from 1. Closing the cluster
+ * A {@link TestCluster} whose nodes each have an AMQP server on a fixed free port. Closing the cluster
  * also closes the connections that it has created.
  */
 public final class AmqpCluster implements AutoCloseable {
@@ -30,15 +29,14 @@ public final class AmqpCluster implements AutoCloseable {
 
     public static final String PASSWORD = "secret";
 
-    private static final int TOPICS_LEVEL = 10;
-
-    private final List<NGridConfig> nodeConfigs = new ArrayList<>();
+    private final TestCluster nodes;
     private final List<AmqpConfig> serverConfigs = new ArrayList<>();
-    private final List<NGridNode> nodes = new CopyOnWriteArrayList<>();
     private final List<AmqpServer> servers = new CopyOnWriteArrayList<>();
     private final List<AutoCloseable> clients = new CopyOnWriteArrayList<>();
 
-    private AmqpCluster() {}
+    private AmqpCluster(TestCluster nodes) {
+        this.nodes = nodes;
+    }
 
     public static AmqpCluster start(Path directory, int size) {
         return start(directory, size, server -> {});
@@ -55,28 +53,16 @@ public final class AmqpCluster implements AutoCloseable {
      */
     public static AmqpCluster start(
             Path directory, int size, Consumer<AmqpConfig.Builder> server, Consumer<NGridConfig.Builder> node) {
-        AmqpCluster cluster = new AmqpCluster();
-        int[] ports = Ports.free(2 * size);
-        String[] peers = Arrays.stream(ports, 0, size == 1 ? 0 : size)
-                .mapToObj(port -> "127.0.0.1:" + port)
-                .toArray(String[]::new);
-        for (int i = 0; i < size; i++) {
-            NGridConfig.Builder nodeConfig = Timeouts.config()
-                    .nodeId("node-" + (i + 1))
-                    .port(ports[i])
-                    .peers(peers)
-                    .dataDirectory(directory.resolve("node-" + (i + 1)));
-            node.accept(nodeConfig);
-            cluster.nodeConfigs.add(nodeConfig.build());
-            AmqpConfig.Builder serverConfig = config().port(ports[size + i]);
-            server.accept(serverConfig);
-            cluster.serverConfigs.add(serverConfig.build());
-        }
+        AmqpCluster cluster = new AmqpCluster(new TestCluster(directory, size, NGridNodes::start)
+                .with(node)
+                .start()
+                .awaitReady());
         try {
-            cluster.nodeConfigs.forEach(config -> cluster.nodes.add(NGridNodes.start(config)));
-            for (int i = 0; i < size; i++) {
-                awaitReady(cluster.nodes.get(i));
-                cluster.servers.add(AmqpServers.start(cluster.nodes.get(i), cluster.serverConfigs.get(i)));
+            for (int number = 1; number <= size; number++) {
+                AmqpConfig.Builder serverConfig = config().port(Ports.free(1)[0]);
+                server.accept(serverConfig);
+                cluster.serverConfigs.add(serverConfig.build());
+                cluster.servers.add(AmqpServers.start(cluster.node(number), cluster.serverConfigs.get(number - 1)));
             }
         } catch (RuntimeException | Error e) {
             cluster.close();
@@ -96,12 +82,8 @@ public final class AmqpCluster implements AutoCloseable {
                         password.equals(PASSWORD) ? Set.of(user.equals(USER) ? "admin" : user) : Set.of());
     }
 
-    private static void awaitReady(NGridNode node) {
-        await().atMost(Timeouts.HANG).until(() -> node.canServe() && node.featureLevel() >= TOPICS_LEVEL);
-    }
-
     public NGridNode node(int number) {
-        return nodes.get(number - 1);
+        return nodes.node(number);
     }
 
     public AmqpServer server(int number) {
@@ -155,8 +137,7 @@ public final class AmqpCluster implements AutoCloseable {
 
     /** Starts a stopped node, and binds it to its server. It does not wait for the cluster. */
     public void startNode(int number) {
-        nodes.set(number - 1, NGridNodes.start(nodeConfigs.get(number - 1)));
-        server(number).bind(node(number));
+        server(number).bind(nodes.start(number));
     }
 
     /** Starts a server on the port of the previous one, which it closes if necessary. */
@@ -181,6 +162,6 @@ public final class AmqpCluster implements AutoCloseable {
     public void close() {
         closeClients();
         servers.forEach(AmqpServer::close);
-        nodes.forEach(NGridNode::close);
+        nodes.close();
     }
 }

@@ -3,13 +3,13 @@ package io.ngrid.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.console.http.Request;
 import io.ngrid.console.http.Requests;
 import io.ngrid.console.http.Response;
+import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Management;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -36,11 +36,8 @@ class WebConsoleTest {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        int[] ports = Ports.free(2);
-        console = new TestConsole(NGridConfig.builder()
-                .port(ports[0])
-                .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
-                .dataDirectory(directory)
+        console = new TestConsole(new TestCluster(directory, 2, NGridNodes::start)
+                .builder(1)
                 .operationTimeout(Duration.ofMillis(200))
                 .build());
     }

@@ -13,7 +13,6 @@ import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Durability;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
@@ -25,7 +24,8 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.FakeGateway;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
+import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +50,7 @@ class MetricsServletTest {
     Path directory;
 
     private final MetricsServlet servlet = new MetricsServlet();
-    private final List<NGridNode> nodes = new ArrayList<>();
+    private TestCluster nodes;
     private ManagementService management;
 
     @AfterEach
@@ -58,7 +58,9 @@ class MetricsServletTest {
         if (management != null) {
             management.close();
         }
-        nodes.forEach(NGridNode::close);
+        if (nodes != null) {
+            nodes.close();
+        }
     }
 
     @Test
@@ -71,17 +73,17 @@ class MetricsServletTest {
 
     @Test
     void readinessFollowsTheQuorumAndLivenessDoesNot() throws IOException {
-        int[] ports = Ports.free(2);
-        NGridNode node = watch(start(0, ports));
+        cluster(2);
+        NGridNode node = watch(nodes.start(1));
         await().atMost(LONG).until(() -> get("/ready").text().startsWith("FAIL state FORMING\n"));
         assertThat(get("/ready").status).isEqualTo(503);
         assertThat(get("/live").status).isEqualTo(200);
         assertThat(series())
                 .contains("ngrid_ready 0.0", "ngrid_has_leader 0.0", "ngrid_node_state{state=\"forming\"} 1.0");
 
-        NGridNode other = start(1, ports);
+        NGridNode other = nodes.start(2);
         await().atMost(LONG).until(() -> get("/ready").status == 200);
-        awaitSeries("ngrid_ready 1.0", "ngrid_voters 2.0", "ngrid_peer_connected{peer=\"node-1\"} 1.0");
+        awaitSeries("ngrid_ready 1.0", "ngrid_voters 2.0", "ngrid_peer_connected{peer=\"node-2\"} 1.0");
 
         other.close();
         await().atMost(LONG).until(() -> get("/ready").status == 503);
@@ -94,7 +96,7 @@ class MetricsServletTest {
     @ParameterizedTest
     @EnumSource(names = {"DEGRADED", "REFUSED"})
     void nodeThatARestartDoesNotRepairIsLiveAndHidesTheReason(NodeState state) {
-        NodeView node = (NodeView) start(0, Ports.free(1));
+        NodeView node = (NodeView) cluster(1).start(1);
         NodeStatus real = node.status();
         NodeStatus failed = new NodeStatus(
                 real.node(),
@@ -148,7 +150,7 @@ class MetricsServletTest {
     @Test
     void manualAndRulesNameTheExportedMetrics() throws Exception {
         workload();
-        nodes.get(0).topic("news", Codecs.string()).subscribe("mail", HeaderFilter.ALL);
+        nodes.node(1).topic("news", Codecs.string()).subscribe("mail", HeaderFilter.ALL);
         management.addGateway(new FakeGateway(), "");
         management.monitoring().statusNow();
         List<String> exported =
@@ -173,7 +175,7 @@ class MetricsServletTest {
 
     @Test
     void clientsOfAGatewayAddNoSeries() throws Exception {
-        watch(start(0, Ports.free(1)));
+        watch(cluster(1).start(1));
         assertThat(series()).noneMatch(line -> line.startsWith("ngrid_gateway"));
         FakeGateway gateway = new FakeGateway();
         for (int i = 0; i < 10_000; i++) {
@@ -209,7 +211,7 @@ class MetricsServletTest {
 
     @Test
     void topicsHaveSeriesAndTemporaryQueuesAreOnlyCounted() throws Exception {
-        NGridNode node = watch(start(0, Ports.free(1)));
+        NGridNode node = watch(cluster(1).start(1));
         await().atMost(LONG).until(node::canServe);
         DistributedTopic<String> news = node.topic("news", Codecs.string());
         node.createQueue(
@@ -231,13 +233,8 @@ class MetricsServletTest {
 
     @Test
     void queueThatUsesMostOfTheMemoryIsNamed() throws Exception {
-        NGridNode node = NGridNodes.start(NGridConfig.builder()
-                .port(Ports.free(1)[0])
-                .dataDirectory(directory)
-                .durability(Durability.OS)
-                .option("queues.memory.max", "64K")
-                .build());
-        nodes.add(watch(node));
+        NGridNode node = watch(
+                cluster(1).start(1, config -> config.durability(Durability.OS).option("queues.memory.max", "64K")));
         await().atMost(LONG).until(node::canServe);
         DistributedQueue<String> orders = node.queue("orders", Codecs.string());
         assertThatThrownBy(() -> IntStream.range(0, 10_000)
@@ -254,7 +251,7 @@ class MetricsServletTest {
 
     @Test
     void eachQueueAddsFourteenSeries() throws IOException {
-        NGridNode node = watch(start(0, Ports.free(1)));
+        NGridNode node = watch(cluster(1).start(1));
         await().atMost(LONG).until(node::canServe);
         IntStream.range(0, 1_000).parallel().forEach(i -> node.createQueue(QueueSettings.of("queue-" + i, "string")));
         management.monitoring().statusNow();
@@ -264,9 +261,9 @@ class MetricsServletTest {
 
     @Test
     void countersAreOmittedUntilARestartedNodeHasReplayedTheLog() throws Exception {
-        int[] ports = Ports.free(2);
-        NGridNode first = start(0, ports);
-        NGridNode second = start(1, ports);
+        cluster(2);
+        NGridNode first = nodes.start(1);
+        NGridNode second = nodes.start(2);
         await().atMost(LONG).until(first::canServe);
         first.queue("orders", Codecs.string()).put("a");
         first.map("prices", Codecs.string(), Codecs.string()).put("a", "1");
@@ -274,18 +271,18 @@ class MetricsServletTest {
         first.close();
         second.close();
 
-        watch(start(0, ports));
+        watch(nodes.start(1));
         awaitSeries("ngrid_map_entries{map=\"prices\"} 1.0");
         assertThat(series()).noneMatch(line -> line.matches("ngrid_(queue|map|topic)_\\w+_total.*"));
-        start(1, ports);
+        nodes.start(2);
         awaitSeries("ngrid_queue_offered_total{queue=\"orders\"} 1.0", "ngrid_map_puts_total{map=\"prices\"} 1.0");
     }
 
     @Test
     void transfersAreLeaderChangesButNotUnplannedElections() {
-        int[] ports = Ports.free(2);
-        List<NodeView> views = List.of((NodeView) start(0, ports), (NodeView) start(1, ports));
-        await().atMost(LONG).until(() -> nodes.stream().allMatch(NGridNode::canServe));
+        cluster(2);
+        List<NodeView> views = List.of((NodeView) nodes.start(1), (NodeView) nodes.start(2));
+        await().atMost(LONG).until(() -> nodes.all().stream().allMatch(NGridNode::canServe));
         List<NodeStatus> before = views.stream().map(NodeView::statusNow).toList();
         int leader = before.get(0).state() == NodeState.LEADER ? 0 : 1;
         views.get(leader).transferLeadership(null);
@@ -338,7 +335,7 @@ class MetricsServletTest {
     }
 
     private void workload() throws InterruptedException {
-        NGridNode node = watch(start(0, Ports.free(1)));
+        NGridNode node = watch(cluster(1).start(1));
         await().atMost(LONG)
                 .until(() -> node.state() == NodeState.LEADER
                         && management.monitoring().status().featureLevel() >= 7);
@@ -368,15 +365,11 @@ class MetricsServletTest {
         await().atMost(LONG).until(() -> get("/metrics").text().contains("ngrid_disk_free_bytes"));
     }
 
-    private NGridNode start(int index, int[] ports) {
-        NGridNode node = NGridNodes.start(NGridConfig.builder()
-                .nodeId("node-" + index)
-                .port(ports[index])
-                .peers(IntStream.of(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new))
-                .dataDirectory(directory.resolve("node-" + index))
-                .build());
-        nodes.add(node);
-        return node;
+    /** A restarted node, and a leader that has lost its quorum, each wait for an election timeout. */
+    private TestCluster cluster(int size) {
+        nodes = new TestCluster(directory, size, NGridNodes::start)
+                .with(config -> config.electionTimeout(Timeouts.SHORT_ELECTION));
+        return nodes;
     }
 
     private NGridNode watch(NGridNode node) {

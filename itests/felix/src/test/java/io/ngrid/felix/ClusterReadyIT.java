@@ -7,15 +7,16 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ class ClusterReadyIT {
     @TempDir
     Path directory;
 
-    private final int[] ports = Ports.free(3);
+    /** Node 1 runs in the container. The tests start and close the others with these settings. */
+    private TestCluster nodes;
 
     /** The result of a write inside each registration of the service. */
     private final BlockingQueue<String> activations = new LinkedBlockingQueue<>();
@@ -42,6 +44,8 @@ class ClusterReadyIT {
 
     @BeforeEach
     void start() throws Exception {
+        nodes = new TestCluster(directory, 3, NGridNodes::start)
+                .with(config -> config.electionTimeout(Timeouts.SHORT_ELECTION));
         container = new Container(directory.resolve("cache"));
         container.configure("io.ngrid.queue~orders", Map.of("name", "orders", "codec", "string"));
         container.reference(ORDERS);
@@ -64,15 +68,13 @@ class ClusterReadyIT {
     }
 
     private String[] peers(int count) {
-        return Arrays.stream(ports, 0, count)
-                .mapToObj(port -> "127.0.0.1:" + port)
-                .toArray(String[]::new);
+        return nodes.addresses(IntStream.rangeClosed(1, count).toArray());
     }
 
     private void configureNode(int voters, Map<String, String> more) throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "port",
-                "" + ports[0],
+                "" + nodes.config(1).port(),
                 "peers",
                 String.join(",", peers(voters)),
                 "operation.timeout",
@@ -81,13 +83,6 @@ class ClusterReadyIT {
                 directory.resolve("node-1").toString()));
         settings.putAll(more);
         container.configure("io.ngrid.node", settings);
-    }
-
-    private NGridConfig.Builder other(int number) {
-        return NGridConfig.builder()
-                .nodeId("node-" + number)
-                .port(ports[number - 1])
-                .dataDirectory(directory.resolve("node-" + number));
     }
 
     /** Calls a getter of the container's node, whose API classes are not those of the test. */
@@ -114,7 +109,7 @@ class ClusterReadyIT {
         configureNode(2, Map.of());
         awaitNode("state", "FORMING");
         assertThat(container.has(READY)).isFalse();
-        NGridConfig second = other(2).peers(peers(2)).build();
+        NGridConfig second = nodes.builder(2).peers(peers(2)).build();
 
         quorumExpected = true;
         try (NGridNode node = NGridNodes.start(second)) {
@@ -147,9 +142,9 @@ class ClusterReadyIT {
     void aLeaderWithoutAWriteQuorumIsNotEnough() throws Exception {
         quorumExpected = true;
         configureNode(3, Map.of("replication.quorum", "3"));
-        NGridConfig third = other(3).peers(peers(3)).replicationQuorum(3).build();
+        NGridConfig third = nodes.builder(3).replicationQuorum(3).build();
         try (NGridNode second =
-                NGridNodes.start(other(2).peers(peers(3)).replicationQuorum(3).build())) {
+                NGridNodes.start(nodes.builder(2).replicationQuorum(3).build())) {
             try (NGridNode node = NGridNodes.start(third)) {
                 assertThat(activations.take()).isEqualTo(SERVED);
                 assertThat(node.queue("orders", Codecs.string()).size()).isEqualTo(1);
@@ -172,7 +167,7 @@ class ClusterReadyIT {
 
     @Test
     void aNewNodeThatJoinsAsALearnerCanServe() throws Exception {
-        try (NGridNode voter = NGridNodes.start(other(2).build())) {
+        try (NGridNode voter = NGridNodes.start(nodes.builder(2).peers(peers(0)).build())) {
             Queue<String> orders = voter.queue("orders", Codecs.string());
             orders.add("before the learner");
             quorumExpected = true;

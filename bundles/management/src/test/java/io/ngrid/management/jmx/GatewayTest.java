@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Durability;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConnectionInfo;
@@ -23,7 +22,7 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.FakeGateway;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,32 +43,25 @@ import org.junit.jupiter.api.io.TempDir;
 /** A gateway on the first of two real nodes, through the management service and an MBean server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GatewayTest {
-    private static final String NAME = "io.ngrid:type=Gateway,node=node-0,name=fake";
+    private static final String NAME = "io.ngrid:type=Gateway,node=node-1,name=fake";
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
-    private final List<NGridNode> nodes = new ArrayList<>();
     private final List<ManagementService> services = new ArrayList<>();
+    private TestCluster nodes;
     private NodeBeans beans;
     private FakeGateway gateway;
     private GatewayMXBean bean;
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        int[] ports = Ports.free(2);
-        for (int i = 0; i < 2; i++) {
-            nodes.add(NGridNodes.start(Timeouts.config()
-                    .nodeId("node-" + i)
-                    .port(ports[i])
-                    .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
-                    .durability(Durability.OS)
-                    .dataDirectory(directory.resolve("node-" + i))
-                    .build()));
-            services.add(new ManagementService((NodeView) nodes.get(i), List::of));
-        }
+        nodes = new TestCluster(directory, 2, NGridNodes::start)
+                .with(config -> config.durability(Durability.OS))
+                .start()
+                .awaitReady();
+        nodes.all().forEach(node -> services.add(new ManagementService((NodeView) node, List::of)));
         ServerRegistry registry = new ServerRegistry();
         registry.add(server);
         beans = new NodeBeans(services.get(0), registry, registry);
-        await().atMost(Timeouts.HANG).until(() -> nodes.stream().allMatch(NGridNode::canServe));
         // A follower can serve before it has caught up.
         await().until(() -> monitoring(0).readiness().stream().allMatch(HealthCheck::ok));
     }
@@ -91,7 +83,7 @@ class GatewayTest {
     void stop() {
         beans.close();
         services.forEach(ManagementService::close);
-        nodes.forEach(NGridNode::close);
+        nodes.close();
     }
 
     private Monitoring monitoring(int node) {
@@ -107,14 +99,14 @@ class GatewayTest {
 
     @Test
     void otherNodesCountConsumersThatHaveNeverReceived() throws JMException {
-        nodes.get(0).createQueue(QueueSettings.of("orders", "string"));
+        nodes.node(1).createQueue(QueueSettings.of("orders", "string"));
         gateway.connect("shop", consumer("orders"), consumer("orders"));
 
         await().atMost(Timeouts.HANG).until(() -> consumersOfOrders(1), List.of(2)::equals);
         assertThat(monitoring(1).nodes().get(0).consumers()).isEqualTo(2);
         ClusterMXBean cluster =
-                JMX.newMXBeanProxy(server, new ObjectName("io.ngrid:type=Cluster,node=node-0"), ClusterMXBean.class);
-        assertThat(cluster.getConsumers()).containsExactly("orders: 2 fake consumers: shop on node-0");
+                JMX.newMXBeanProxy(server, new ObjectName("io.ngrid:type=Cluster,node=node-1"), ClusterMXBean.class);
+        assertThat(cluster.getConsumers()).containsExactly("orders: 2 fake consumers: shop on node-1");
         assertThat(cluster.getConsumerData()).extracting(ConsumerInfo::remote).containsExactly(2);
 
         removeGateway();
@@ -222,7 +214,7 @@ class GatewayTest {
         assertThat(bean.readConnections("", 9)).extracting(ConnectionInfo::id).containsExactly(kept);
         assertThatThrownBy(() -> bean.closeConnection(closed))
                 .isExactlyInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("there is no connection fake-1 on node-0");
+                .hasMessageStartingWith("there is no connection fake-1 on node-1");
         assertThat(monitoring(0).events(1_000))
                 .filteredOn(event -> event.action().equals("connection-close")
                         && event.target().equals(closed))

@@ -1,11 +1,9 @@
 package io.ngrid.management.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.SearchOperations;
@@ -17,12 +15,10 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeView;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,35 +38,23 @@ class BulkActionTest {
     private static final List<String> ELEMENTS =
             IntStream.range(0, 2_500).mapToObj(Integer::toString).toList();
 
-    private final List<NGridNode> nodes = new ArrayList<>();
+    private TestCluster nodes;
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        int[] ports = Ports.free(3);
-        for (int i = 0; i < ports.length; i++) {
-            nodes.add(NGridNodes.start(Timeouts.config()
-                    .nodeId("node-" + i)
-                    .port(ports[i])
-                    .peers(Arrays.stream(ports)
-                            .mapToObj(port -> "127.0.0.1:" + port)
-                            .toArray(String[]::new))
-                    .dataDirectory(directory.resolve("node-" + i))
-                    .build()));
-        }
-        await().atMost(Timeouts.HANG)
-                .until(() -> nodes.stream().allMatch(node -> node.canServe() && node.featureLevel() >= 10));
+        nodes = new TestCluster(directory, 3, NGridNodes::start).start().awaitReady();
     }
 
     @AfterAll
     void stop() {
-        nodes.forEach(NGridNode::close);
+        nodes.close();
     }
 
     @Test
     void movesEachElementOnceAndInOrderWhenTheLeaderChanges() {
         Status end = move(
                 "transfer",
-                (searches, id) -> view().transferLeadership(nodes.stream()
+                (searches, id) -> view().transferLeadership(nodes.all().stream()
                         .filter(node -> !node.leader().orElseThrow().equals(node.id()))
                         .findFirst()
                         .orElseThrow()
@@ -103,7 +87,7 @@ class BulkActionTest {
 
     @Test
     void stopsWhenTheTargetIsDeleted() {
-        Status end = move("deleted", (searches, id) -> nodes.get(0).deleteQueue("deleted-target", true));
+        Status end = move("deleted", (searches, id) -> nodes.node(1).deleteQueue("deleted-target", true));
 
         assertThat(end).extracting(Status::phase, Status::changed).containsExactly(Phase.FAILED, 1_000L);
         assertThat(end.message()).contains("there is no queue deleted-target");
@@ -151,11 +135,11 @@ class BulkActionTest {
     }
 
     private NodeView view() {
-        return (NodeView) nodes.get(0);
+        return (NodeView) nodes.node(1);
     }
 
     private DistributedQueue<String> queue(String name) {
-        return nodes.get(0).queue(name, Codecs.string());
+        return nodes.node(1).queue(name, Codecs.string());
     }
 
     private ClusterEvent event(String queue) {

@@ -2,7 +2,6 @@ package io.ngrid.management.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Durability;
@@ -16,8 +15,7 @@ import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
-import io.ngrid.testkit.Ports;
-import io.ngrid.testkit.Timeouts;
+import io.ngrid.testkit.TestCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -45,29 +43,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CreateTest {
     private static final Audit AUDIT =
             new Audit((actor, action, target, succeeded, result) -> {}, new Actor("alice", Actor.Channel.HTTP));
-    private static final List<NGridNode> NODES = new ArrayList<>();
+    private static TestCluster nodes;
 
     private final QueueService queues = new QueueService(view(0), AUDIT);
     private final MapService maps = new MapService(view(0), AUDIT);
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        int[] ports = Ports.free(2);
-        for (int port : ports) {
-            NODES.add(NGridNodes.start(Timeouts.config()
-                    .nodeId("node-" + NODES.size())
-                    .port(port)
-                    .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
-                    .durability(Durability.OS)
-                    .dataDirectory(directory.resolve("" + port))
-                    .build()));
-        }
-        await().atMost(Timeouts.HANG).until(() -> NODES.stream().allMatch(NGridNode::canServe));
+        nodes = new TestCluster(directory, 2, NGridNodes::start)
+                .with(config -> config.durability(Durability.OS))
+                .start()
+                .awaitReady();
     }
 
     @AfterAll
     static void stop() {
-        NODES.forEach(NGridNode::close);
+        nodes.close();
     }
 
     /** The cluster would record the whole entry as a class name, which no file or codec could match. */
@@ -83,7 +74,7 @@ class CreateTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll("classes a.Old", "only files can declare a rename"));
         assertThat(queues.settings("moved")).containsEntry("classes", "a.Old");
-        assertThat(NODES.get(0).queues()).noneMatch(queue -> queue.name().equals("renamed"));
+        assertThat(nodes.node(1).queues()).noneMatch(queue -> queue.name().equals("renamed"));
     }
 
     @Test
@@ -241,7 +232,7 @@ class CreateTest {
         assertThatThrownBy(() -> new SettingsLock(lagging(Integer.MAX_VALUE), Duration.ZERO).run(runs::incrementAndGet))
                 .isInstanceOf(NotExecutedException.class)
                 .hasMessageContaining("lags");
-        try (HeldLock held = NODES.get(0)
+        try (HeldLock held = nodes.node(1)
                 .lock(SettingsLock.NAME, Duration.ofHours(1))
                 .tryAcquire()
                 .orElseThrow()) {
@@ -253,7 +244,7 @@ class CreateTest {
     }
 
     private static NodeView view(int node) {
-        return (NodeView) NODES.get(node);
+        return (NodeView) nodes.all().get(node);
     }
 
     /** The second node, which shows its current replica until it has been asked to catch up a number of times. */

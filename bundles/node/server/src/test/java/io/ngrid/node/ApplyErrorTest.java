@@ -32,6 +32,7 @@ import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.lang.reflect.Proxy;
@@ -53,6 +54,8 @@ class ApplyErrorTest {
     @TempDir
     Path directory;
 
+    private final FaultyNodes starter = new FaultyNodes();
+
     private static DistributedQueue<String> queue(NGridNode node) {
         return node.queue("orders", Codecs.string());
     }
@@ -67,20 +70,20 @@ class ApplyErrorTest {
 
     @Test
     void H20_errorInApplyDegradesLeaderAndOthersKeepCommittedEntries() throws Exception {
-        TestCluster nodes = new TestCluster(directory, 3).start();
+        TestCluster nodes = new TestCluster(directory, 3, starter::start).start();
         NGridNode leader = leaderOf(nodes);
         List<NGridNode> others =
                 nodes.all().stream().filter(node -> node != leader).toList();
         queue(leader).put("a");
 
-        nodes.faults(leader).bodiesFail = true;
+        starter.faults(leader).bodiesFail = true;
         CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
         CompletableFuture<Boolean> onFollower = queue(others.get(0)).offerAsync("c");
 
         await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
         assertThat(leader.reason()).contains("StackOverflowError");
         assertThat(onFollower.get()).isTrue();
-        nodes.expireCalls(leader);
+        starter.expireCalls(leader);
         assertThatThrownBy(() -> onLeader.get())
                 .as("it was in the log")
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
@@ -96,18 +99,18 @@ class ApplyErrorTest {
     /** The entry is in the replication core but not in the log, so the core must not be used again. */
     @Test
     void H20_leaderStepsDownAfterErrorBeforeLogAppend() throws Exception {
-        TestCluster nodes = new TestCluster(directory, 3).start();
+        TestCluster nodes = new TestCluster(directory, 3, starter::start).start();
         NGridNode leader = leaderOf(nodes);
         NGridNode other =
                 nodes.all().stream().filter(node -> node != leader).findFirst().orElseThrow();
         queue(leader).put("a");
 
-        nodes.faults(leader).logFails = true;
+        starter.faults(leader).logFails = true;
         CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
 
         await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
         assertThat(leader.reason()).contains("StackOverflowError");
-        nodes.expireCalls(leader);
+        starter.expireCalls(leader);
         assertThatThrownBy(() -> onLeader.get())
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("StackOverflowError");
@@ -119,16 +122,16 @@ class ApplyErrorTest {
     /** The node replaces its transport, so it must listen on its port and reach its peers again. */
     @Test
     void D5_leaderThatRunsOutOfMemoryInApplyRejoinsAndExecutesItsCallOnce() throws Exception {
-        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3, starter::start).start()) {
             NGridNode leader = leaderOf(nodes);
             queue(leader).put("a");
-            nodes.faults(leader).error = new OutOfMemoryError("planned");
-            nodes.faults(leader).bodiesFail = true;
+            starter.faults(leader).error = new OutOfMemoryError("planned");
+            starter.faults(leader).bodiesFail = true;
             CompletableFuture<Boolean> offer = queue(leader).offerAsync("b");
 
             await().atMost(TIMEOUT).until(() -> leader.reason().contains("out of memory"));
             assertThat(leader.state()).isNotEqualTo(NodeState.DEGRADED);
-            nodes.faults(leader).bodiesFail = false;
+            starter.faults(leader).bodiesFail = false;
 
             assertThat(offer.get()).isTrue();
             assertThat(queue(leader).pollBatch(10)).containsExactly("a", "b");
@@ -157,7 +160,7 @@ class ApplyErrorTest {
                     });
         };
         SkippingLanes lanes = new SkippingLanes(singleNodeConfig().nodeId());
-        NGridNode node = TestCluster.start(singleNodeConfig(), lanes, failing, new NqueueStorageFactory());
+        NGridNode node = FaultyNodes.start(singleNodeConfig(), lanes, failing, new NqueueStorageFactory());
         queue(node).put("a");
         fails.set(true);
         CompletableFuture<Boolean> offer = queue(node).offerAsync("b");

@@ -11,6 +11,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,7 +102,7 @@ class BackupUnderLoadTest {
     void backupOfAnyNodeIsConsistentAndContainsAllAcknowledgedWrites() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(PRODUCERS);
         List<long[]> before = new ArrayList<>();
-        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3, NGridNodes::start).start()) {
             await().atMost(Timeouts.HANG).until(() -> nodes.node(1).leader().isPresent());
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < PRODUCERS; i++) {

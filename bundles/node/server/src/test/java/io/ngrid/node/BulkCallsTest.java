@@ -19,6 +19,7 @@ import io.ngrid.api.Names;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class BulkCallsTest {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 3).start();
+        cluster = new TestCluster(directory, 3, NGridNodes::start).start();
         node = cluster.node(1);
     }
 

@@ -7,6 +7,7 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
+import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,7 @@ class ClassOrderTest {
         Codec<Object> right = Codecs.kryo(loader, Debit.class, Credit.class);
         Codec<Object> swapped = Codecs.kryo(loader, Credit.class, Debit.class);
         Codec<Object> renamed = Codecs.kryo(loader, Charge.class, Credit.class);
-        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3, NGridNodes::start).start()) {
             for (int round = 0; round < 9; round++) {
                 String name = "bookings-" + round;
                 NGridNode writer = nodes.all().get(round / 3);

@@ -6,6 +6,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.NGridNode;
+import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class ContendedCounterTest {
     void needsFewAttemptsPerIncrement(@TempDir Path directory) throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-        try (TestCluster cluster = new TestCluster(directory, 3).start()) {
+        try (TestCluster cluster = new TestCluster(directory, 3, NGridNodes::start).start()) {
             counters(cluster.node(1)).put("client", "");
             List<Callable<String>> calls = new ArrayList<>();
             for (int i = 0; i < THREADS * CALLS; i++) {

@@ -21,6 +21,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +53,7 @@ class DeliveryOrderTest {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 3).start();
+        cluster = new TestCluster(directory, 3, NGridNodes::start).start();
         node = cluster.node(1);
     }
 

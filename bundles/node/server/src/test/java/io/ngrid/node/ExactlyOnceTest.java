@@ -15,6 +15,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.Versioned;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,7 @@ class ExactlyOnceTest {
 
     @BeforeEach
     void start() {
-        nodes = new TestCluster(directory, 3).start();
+        nodes = new TestCluster(directory, 3, NGridNodes::start).start();
         await().atMost(Timeouts.HANG)
                 .until(() -> nodes.all().stream()
                         .allMatch(node -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES));

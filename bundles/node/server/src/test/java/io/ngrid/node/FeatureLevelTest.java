@@ -24,7 +24,7 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.io.IOException;
@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +40,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,17 +57,20 @@ class FeatureLevelTest {
     @TempDir
     Path directory;
 
-    private final int[] ports = Ports.free(3);
-    private final @Nullable RunningNode[] nodes = new RunningNode[3];
-    private final @Nullable NodeEngine[] engines = new NodeEngine[3];
+    private TestCluster cluster;
+
+    /** The highest level that the next node to start supports. */
+    private int nextKnownLevel;
+
+    @BeforeEach
+    void createCluster() {
+        cluster = new TestCluster(directory, 3, this::startNode)
+                .with(config -> config.heartbeat(Duration.ofMillis(50)).handbackDelay(Duration.ofMillis(500)));
+    }
 
     @AfterEach
     void closeAll() {
-        for (RunningNode node : nodes) {
-            if (node != null) {
-                node.close();
-            }
-        }
+        cluster.close();
     }
 
     private Path data(int number) {
@@ -79,22 +82,12 @@ class FeatureLevelTest {
     }
 
     private void start(int number, int knownLevel, Duration settle, int clusterSize) {
-        RunningNode before = nodes[number - 1];
-        if (before != null) {
-            before.close();
-        }
-        NGridConfig config = Timeouts.config()
-                .nodeId("node-" + number)
-                .port(ports[number - 1])
-                .peers(Arrays.stream(ports)
-                        .limit(clusterSize)
-                        .mapToObj(port -> "127.0.0.1:" + port)
-                        .toArray(String[]::new))
-                .dataDirectory(data(number))
-                .heartbeat(Duration.ofMillis(50))
-                .handbackDelay(Duration.ofMillis(500))
-                .upgradeSettle(settle)
-                .build();
+        nextKnownLevel = knownLevel;
+        String[] peers = cluster.addresses(IntStream.rangeClosed(1, clusterSize).toArray());
+        cluster.start(number, config -> config.peers(peers).upgradeSettle(settle));
+    }
+
+    private RunningNode startNode(NGridConfig config) {
         NqueueStorageFactory storage = new NqueueStorageFactory();
         NodeDependencies dependencies = new NodeDependencies(
                 new NettyTransportFactory(),
@@ -104,21 +97,19 @@ class FeatureLevelTest {
                 () -> storage.disk(config.dataDirectory()),
                 new ThreadLanes(config.nodeId()),
                 new Random(),
-                knownLevel,
+                nextKnownLevel,
                 InstantSource.system());
         RunningNode node = new RunningNode(config, dependencies);
-        engines[number - 1] = node.parts.engine;
-        nodes[number - 1] = null;
         node.start();
-        nodes[number - 1] = node;
+        return node;
     }
 
     private RunningNode node(int number) {
-        return Objects.requireNonNull(nodes[number - 1]);
+        return (RunningNode) cluster.node(number);
     }
 
     private NodeEngine engine(int number) {
-        return Objects.requireNonNull(engines[number - 1]);
+        return node(number).parts.engine;
     }
 
     private int level(int number) {
@@ -219,7 +210,6 @@ class FeatureLevelTest {
         offerOn(3, "six");
 
         node(2).close();
-        nodes[1] = null;
         Map<String, Long> before = checksums(data(2));
         assertThatThrownBy(() -> start(2, OLD))
                 .isInstanceOf(ConfigurationException.class)

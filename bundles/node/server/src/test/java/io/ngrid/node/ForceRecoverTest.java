@@ -6,23 +6,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridConfig;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.view.NodeView;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,38 +31,22 @@ class ForceRecoverTest {
     @TempDir
     Path directory;
 
-    private final int[] ports = Ports.free(3);
-    private final Map<Integer, NGridNode> nodes = new HashMap<>();
+    private TestCluster nodes;
+
+    @BeforeEach
+    void createCluster() {
+        // Forced recovery waits for ten election timeouts.
+        nodes = new TestCluster(directory, 3, NGridNodes::start)
+                .with(config -> config.heartbeat(Duration.ofMillis(50)).electionTimeout(Duration.ofMillis(500)));
+    }
 
     @AfterEach
     void closeAll() {
-        nodes.values().forEach(NGridNode::close);
-    }
-
-    private void start(int number) {
-        start(number, "node-" + number);
-    }
-
-    private void start(int number, String data) {
-        NGridConfig config = Timeouts.config()
-                .nodeId("node-" + number)
-                .port(ports[number - 1])
-                .peers(Arrays.stream(ports)
-                        .mapToObj(port -> "127.0.0.1:" + port)
-                        .toArray(String[]::new))
-                .dataDirectory(directory.resolve(data))
-                .heartbeat(Duration.ofMillis(50))
-                .electionTimeout(Duration.ofMillis(500)) // forced recovery waits for ten election timeouts
-                .build();
-        nodes.put(number, NGridNodes.start(config));
-    }
-
-    private void stop(int number) {
-        Objects.requireNonNull(nodes.remove(number)).close();
+        nodes.close();
     }
 
     private NodeView view(int number) {
-        return (NodeView) Objects.requireNonNull(nodes.get(number));
+        return (NodeView) nodes.node(number);
     }
 
     private NodeState state(int number) {
@@ -88,9 +68,7 @@ class ForceRecoverTest {
 
     @Test
     void lastNodeKeepsAcknowledgedWritesAndAdmitsNewMembers() throws Exception {
-        for (int number = 1; number <= 3; number++) {
-            start(number);
-        }
+        nodes.start();
         List<String> elements =
                 IntStream.range(0, 50).mapToObj(i -> "element-" + i).toList();
         for (String element : elements) {
@@ -101,8 +79,8 @@ class ForceRecoverTest {
                 .hasMessageContaining("the cluster has a leader, node-3: recovery is not needed"));
         String before = view(3).status().clusterId();
 
-        stop(1);
-        stop(2);
+        nodes.stop(1);
+        nodes.stop(2);
         assertThat(dryRun(3))
                 .contains("node-3: its log ends at entry ", " (this node)")
                 .contains("node-1: not reachable", "node-2: not reachable")
@@ -113,9 +91,9 @@ class ForceRecoverTest {
         assertThat(directory.resolve("node-3/recovery")).doesNotExist();
         assertThat(view(3).forceRecover(true)).contains("node-3 becomes a new cluster at its next start");
         long epoch = view(3).status().epoch();
-        stop(3);
+        nodes.stop(3);
 
-        start(3);
+        nodes.start(3);
         await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER);
         assertThat(view(3).status().clusterId()).isNotEqualTo(before);
         assertThat(view(3).status().epoch()).isGreaterThan(epoch);
@@ -126,16 +104,16 @@ class ForceRecoverTest {
                 .contains("of cluster " + before, "by ngrid:force-recover");
         assertThat(directory.resolve("node-3/given-up/" + before + "/identity")).exists();
 
-        start(2); // with its old data
+        nodes.start(2); // with its old data
         await().atMost(TIMEOUT)
                 .until(
                         () -> view(2).status().reason(),
                         reason -> reason.contains("cluster ID mismatch")
                                 && reason.contains("set its data directory aside, and start it"));
         assertThat(view(3).status().voters()).containsExactly(new NodeId("node-3"));
-        stop(2);
+        nodes.stop(2);
 
-        start(2, "node-2-new");
+        nodes.start(2, config -> config.dataDirectory(directory.resolve("node-2-new")));
         await().atMost(TIMEOUT).until(() -> state(2) == NodeState.FOLLOWER);
         assertThat(await().atMost(TIMEOUT)
                         .ignoreExceptionsInstanceOf(IllegalStateException.class) // until it has caught up
@@ -146,23 +124,21 @@ class ForceRecoverTest {
 
     @Test
     void skipsRecoveryIfLeaderWasElectedBeforeRestart() {
-        for (int number = 1; number <= 3; number++) {
-            start(number);
-        }
+        nodes.start();
         assertThat(queue(3).offer("one")).isTrue();
-        stop(1);
-        stop(2);
+        nodes.stop(1);
+        nodes.stop(2);
         dryRun(3);
         assertThat(view(3).forceRecover(true)).contains("at its next start");
-        start(2); // it was not lost after all
+        nodes.start(2); // it was not lost after all
         await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER);
         String cluster = view(3).status().clusterId();
         assertThat(queue(3).offer("two")).isTrue();
         await().untilAsserted(() ->
                 assertThatThrownBy(() -> view(2).forceRecover(false)).hasMessageContaining("the cluster has a leader"));
 
-        stop(3);
-        start(3);
+        nodes.stop(3);
+        nodes.start(3);
         await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER || state(3) == NodeState.FOLLOWER);
         assertThat(view(3).status().clusterId())
                 .as("the recovery marker was stale")

@@ -22,6 +22,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -45,7 +46,7 @@ class GatewayApiTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 3).start();
+        cluster = new TestCluster(directory, 3, NGridNodes::start).start();
         await().until(() -> cluster.all().stream()
                 .allMatch(each -> each.leader().isPresent() && each.featureLevel() == FeatureLevel.LATEST));
         List<NGridNode> followers = cluster.all().stream()

@@ -9,6 +9,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,7 @@ class IdempotentProducerTest {
 
     @Test
     void concurrentProducersAddEachOrderOnce() {
-        try (TestCluster nodes = new TestCluster(directory, 1).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 1, NGridNodes::start).start()) {
             DistributedQueue<String> orders = nodes.node(1).queue("orders", Codecs.string());
             IntStream.range(0, 8)
                     .mapToObj(partition -> CompletableFuture.runAsync(
@@ -43,7 +44,7 @@ class IdempotentProducerTest {
 
     @Test
     void retryIgnoresElementAndReturnsOriginalResult() {
-        try (TestCluster nodes = new TestCluster(directory, 1).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 1, NGridNodes::start).start()) {
             DistributedQueue<String> orders = nodes.node(1)
                     .queue(new QueueSettings("orders", "string", List.of(), 1, FullPolicy.REJECT), Codecs.string());
             OperationId first = new OperationId("web-shop", 1);

@@ -5,24 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridConfig;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Transferred;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,27 +36,21 @@ class LeadershipTransferTest {
     @TempDir
     Path directory;
 
-    private final List<NGridConfig> configs = new ArrayList<>();
-    private final List<NGridNode> nodes = new ArrayList<>();
+    private TestCluster nodes;
 
-    private void start() {
-        int[] ports = Ports.free(3);
-        String[] peers =
-                Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new);
-        for (int i = 0; i < 3; i++) {
-            configs.add(Timeouts.config()
-                    .nodeId("node-" + (i + 1))
-                    .port(ports[i])
-                    .peers(peers)
-                    .dataDirectory(directory.resolve("node-" + (i + 1)))
-                    .handbackDelay(Duration.ofMillis(500))
-                    .build());
-        }
-        configs.forEach(config -> nodes.add(NGridNodes.start(config)));
+    @BeforeEach
+    void createCluster() {
+        nodes = new TestCluster(directory, 3, NGridNodes::start)
+                .with(config -> config.handbackDelay(Duration.ofMillis(500)));
+    }
+
+    @AfterEach
+    void closeAll() {
+        nodes.close();
     }
 
     private NodeState state(int node) {
-        return nodes.get(node - 1).state();
+        return nodes.node(node).state();
     }
 
     /** The completion times of one caller's offers, all of which succeeded. */
@@ -75,7 +68,7 @@ class LeadershipTransferTest {
     }
 
     private Callable<Offered> offers(int node, AtomicBoolean done) {
-        DistributedQueue<String> queue = nodes.get(node - 1).queue("orders-" + node, Codecs.string());
+        DistributedQueue<String> queue = nodes.node(node).queue("orders-" + node, Codecs.string());
         return () -> {
             List<Long> answered = new ArrayList<>();
             for (int i = 0; !done.get(); i++) {
@@ -89,7 +82,7 @@ class LeadershipTransferTest {
     @Test
     @Tag("slow")
     void H26_H27_automaticTransfersUnderLoadFailNoCallAndLoseNothing() throws Exception {
-        start();
+        nodes.start();
         ExecutorService callers = Executors.newFixedThreadPool(2);
         AtomicBoolean done = new AtomicBoolean();
         List<long[]> transfers = new ArrayList<>();
@@ -97,14 +90,14 @@ class LeadershipTransferTest {
             await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
             for (int round = 0; round < ROUNDS; round++) {
-                nodes.get(2).close();
+                nodes.node(3).close();
                 await().atMost(Timeouts.HANG).until(() -> state(2) == NodeState.LEADER);
-                nodes.set(2, NGridNodes.start(configs.get(2)));
-                long epoch = nodes.get(1).epoch();
+                nodes.start(3);
+                long epoch = nodes.node(2).epoch();
                 await().until(() -> state(3) == NodeState.FOLLOWER || state(3) == NodeState.LEADER);
                 long from = System.nanoTime();
                 await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
-                assertThat(nodes.get(2).epoch()).as("one epoch per transfer").isEqualTo(epoch + 1);
+                assertThat(nodes.node(3).epoch()).as("one epoch per transfer").isEqualTo(epoch + 1);
                 transfers.add(new long[] {from, System.nanoTime()});
             }
             done.set(true);
@@ -121,19 +114,18 @@ class LeadershipTransferTest {
         } finally {
             done.set(true);
             callers.shutdownNow();
-            nodes.forEach(NGridNode::close);
         }
     }
 
     /** The maintenance scenario. {@code LeaderCloseTest} checks the length of the pause, in virtual time. */
     @Test
     void manualTransfersAndShutdownUnderLoadFailNoCall() throws Exception {
-        start();
+        nodes.start();
         ExecutorService callers = Executors.newFixedThreadPool(2);
         AtomicBoolean done = new AtomicBoolean();
         try {
             await().atMost(Timeouts.HANG)
-                    .until(() -> id(3).equals(nodes.get(0).leader().orElse(null)));
+                    .until(() -> id(3).equals(nodes.node(1).leader().orElse(null)));
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
 
             assertThat(transfer(1, id(3)).summary()).isEqualTo("node-3 leads now, after 0 ms");
@@ -143,14 +135,14 @@ class LeadershipTransferTest {
                     .isEqualTo(id(2));
             assertThat(transfer(2, id(3)).leader()).isEqualTo(id(3));
             await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
-            long epoch = nodes.get(2).epoch(); // the other nodes' status may be stale
+            long epoch = nodes.node(3).epoch(); // the other nodes' status may be stale
 
-            nodes.get(2).close();
+            nodes.node(3).close();
 
             await().atMost(Timeouts.HANG).until(() -> state(2) == NodeState.LEADER);
-            assertThat(nodes.get(1).epoch()).isEqualTo(epoch + 1);
+            assertThat(nodes.node(2).epoch()).isEqualTo(epoch + 1);
             long to = System.nanoTime();
-            nodes.set(2, NGridNodes.start(configs.get(2)));
+            nodes.start(3);
             await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             done.set(true);
             for (int caller = 1; caller <= 2; caller++) {
@@ -163,12 +155,11 @@ class LeadershipTransferTest {
         } finally {
             done.set(true);
             callers.shutdownNow();
-            nodes.forEach(NGridNode::close);
         }
     }
 
     private Transferred transfer(int from, NodeId to) {
-        Transferred transferred = ((NodeView) nodes.get(from - 1)).transferLeadership(to);
+        Transferred transferred = ((NodeView) nodes.node(from)).transferLeadership(to);
         LOG.info("{}", transferred.summary());
         return transferred;
     }
@@ -178,7 +169,7 @@ class LeadershipTransferTest {
     }
 
     private void assertAllPresentInOrder(int caller, int count) {
-        DistributedQueue<String> queue = nodes.get(2).queue("orders-" + caller, Codecs.string());
+        DistributedQueue<String> queue = nodes.node(3).queue("orders-" + caller, Codecs.string());
         assertThat(queue.sizeAsLong()).isEqualTo(count);
         int next = 0;
         for (List<String> batch = queue.pollBatch(1_000); !batch.isEmpty(); batch = queue.pollBatch(1_000)) {

@@ -24,6 +24,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class LocksTest {
     }
 
     private TestCluster cluster(int size) {
-        TestCluster cluster = new TestCluster(directory, size).start();
+        TestCluster cluster = new TestCluster(directory, size, NGridNodes::start).start();
         opened.add(cluster);
         await().atMost(Timeouts.HANG).until(() -> cluster.all().stream().allMatch(NGridNode::canServe));
         return cluster;

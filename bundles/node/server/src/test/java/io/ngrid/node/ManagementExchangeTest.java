@@ -20,6 +20,7 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -234,7 +235,7 @@ class ManagementExchangeTest {
     }
 
     private TestCluster formed(int size) {
-        TestCluster cluster = new TestCluster(directory, size).start();
+        TestCluster cluster = new TestCluster(directory, size, NGridNodes::start).start();
         await().atMost(Timeouts.HANG)
                 .until(() -> cluster.all().stream()
                         .allMatch(node -> node.canServe()

@@ -21,6 +21,7 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ class MembershipTest {
 
     /** Nodes wait for an election timeout before they start alone or disconnect a removed node. */
     private TestCluster threeNodes() {
-        return new TestCluster(directory, 3, Timeouts.SHORT_ELECTION, Timeouts.HANG);
+        return new TestCluster(directory, 3, NGridNodes::start)
+                .with(config -> config.electionTimeout(Timeouts.SHORT_ELECTION));
     }
 
     private static NodeStatus status(NGridNode node) {
@@ -105,7 +107,7 @@ class MembershipTest {
 
     @Test
     void aNodeWithDataOnlyInItsLogIsNeverProvisional() {
-        NGridConfig config = new TestCluster(directory, 1).config(1);
+        NGridConfig config = new TestCluster(directory, 1, NGridNodes::start).config(1);
         useAlone(config, "kept");
         AtomicReference<LocalIdentity> beforeReplay = new AtomicReference<>();
         TransportFactory observed = (options, listener) -> {

@@ -19,12 +19,13 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.MemoryDisk;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,20 +44,12 @@ import org.junit.jupiter.api.Test;
 class NodeCloseTest {
     private final AtomicBoolean closingFails = new AtomicBoolean();
 
-    private static NodeEngine start(Disk disk, int... ports) {
-        return start(1, disk, ports);
+    /** These tests start only a node's engine, on a disk in memory, so the cluster supplies only the settings. */
+    private static TestCluster cluster(int size) {
+        return new TestCluster(Path.of("unused"), size, NGridNodes::start);
     }
 
-    private static NodeEngine start(int number, Disk disk, int... ports) {
-        List<String> peers = new ArrayList<>();
-        for (int port : ports) {
-            peers.add("127.0.0.1:" + port);
-        }
-        NGridConfig config = Timeouts.config()
-                .nodeId("node-" + number)
-                .port(ports[0])
-                .peers(peers.toArray(new String[0]))
-                .build();
+    private static NodeEngine start(Disk disk, NGridConfig config) {
         NodeEngine engine = new NodeEngine(
                 config,
                 new NodeDependencies(
@@ -77,7 +70,7 @@ class NodeCloseTest {
     /** Uses many more calls than a lane runs in one turn. */
     @Test
     void closeCompletesAllPendingCalls() {
-        NodeEngine engine = start(new MemoryDisk(1), Ports.free(3));
+        NodeEngine engine = start(new MemoryDisk(1), cluster(3).config(1));
         GridClient client = new EventLoopClient(engine, System::nanoTime);
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
@@ -95,7 +88,7 @@ class NodeCloseTest {
      */
     @Test
     void closeLeavesNoUnknownOutcomeWhenClusterResponds() throws InterruptedException {
-        NodeEngine engine = start(new MemoryDisk(1), Ports.free(1));
+        NodeEngine engine = start(new MemoryDisk(1), cluster(1).config(1));
         GridClient client = new EventLoopClient(engine, System::nanoTime);
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         CountDownLatch running = new CountDownLatch(1_000);
@@ -130,9 +123,9 @@ class NodeCloseTest {
 
     @Test
     void closeDoesNotWaitIndefinitelyForResponses() {
-        int[] ports = Ports.free(2);
-        NodeEngine engine = start(new MemoryDisk(1), ports[0], ports[1]);
-        NodeEngine other = start(2, new MemoryDisk(2), ports[1], ports[0]);
+        TestCluster two = cluster(2);
+        NodeEngine engine = start(new MemoryDisk(1), two.config(1));
+        NodeEngine other = start(new MemoryDisk(2), two.config(2));
         GridClient client = new EventLoopClient(engine, System::nanoTime);
         write(client).join();
         other.close();
@@ -144,7 +137,8 @@ class NodeCloseTest {
     /** Network file systems report failed writes on close. */
     @Test
     void closeSucceedsWhenFileFailsToClose() {
-        NodeEngine engine = start(failing(Disk.class, new MemoryDisk(1)), Ports.free(1));
+        NodeEngine engine =
+                start(failing(Disk.class, new MemoryDisk(1)), cluster(1).config(1));
         await().until(() -> engine.status() != null && engine.status().state() == NodeState.LEADER);
         closingFails.set(true);
         assertThat(CompletableFuture.runAsync(engine::close)).succeedsWithin(Timeouts.HANG);

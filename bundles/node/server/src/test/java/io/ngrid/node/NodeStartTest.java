@@ -18,6 +18,7 @@ import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -125,7 +126,7 @@ class NodeStartTest {
 
     @Test
     void aProvisionalNodeThatIsGivenPeersDropsItsCluster() throws IOException {
-        try (TestCluster nodes = new TestCluster(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3, NGridNodes::start)) {
             NGridConfig config = nodes.config(1);
             NGridConfig withoutPeers = Timeouts.config()
                     .nodeId("node-1")
@@ -263,7 +264,7 @@ class NodeStartTest {
     /** {@code ClientProxyTest} verifies in virtual time that the reason is reported before the timeout. */
     @Test
     void H03_nodeWithoutQuorumRejectsWritesWithReason() throws IOException {
-        try (TestCluster nodes = new TestCluster(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3, NGridNodes::start)) {
             NGridConfig config = nodes.config(1);
             SkippingLanes lanes = new SkippingLanes(config.nodeId());
             try (NGridNode node = NGridNodes.start(config, lanes)) {

@@ -22,6 +22,7 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class OfferOptionsTest {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 1).start();
+        cluster = new TestCluster(directory, 1, NGridNodes::start).start();
         node = cluster.node(1);
         queue = node.queue("q", Codecs.string());
     }

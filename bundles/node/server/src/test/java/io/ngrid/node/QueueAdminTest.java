@@ -27,6 +27,7 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ class QueueAdminTest {
 
     @BeforeAll
     static void start() {
-        cluster = new TestCluster(directory, 3).start();
+        cluster = new TestCluster(directory, 3, NGridNodes::start).start();
     }
 
     @AfterAll

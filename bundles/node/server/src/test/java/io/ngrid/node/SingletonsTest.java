@@ -14,6 +14,7 @@ import io.ngrid.api.SingletonRegistration;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.OverdueSingleton;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,7 +71,7 @@ class SingletonsTest {
     }
 
     private TestCluster cluster(int size) {
-        TestCluster cluster = new TestCluster(directory, size).start();
+        TestCluster cluster = new TestCluster(directory, size, NGridNodes::start).start();
         await().atMost(Timeouts.HANG).until(() -> cluster.all().stream().allMatch(NGridNode::canServe));
         return cluster;
     }

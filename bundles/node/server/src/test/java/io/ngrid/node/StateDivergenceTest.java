@@ -16,6 +16,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,12 +33,20 @@ class StateDivergenceTest {
     @TempDir
     Path directory;
 
+    private final FaultyNodes starter = new FaultyNodes();
+
     private static NodeStatus status(NGridNode node) {
         return ((NodeView) node).status();
     }
 
     private static DistributedMap<String, String> map(NGridNode node) {
         return node.map("m", Codecs.string(), Codecs.string());
+    }
+
+    private TestCluster twoNodesWithShortCalls() {
+        return new TestCluster(directory, 2, starter::start)
+                .with(config -> config.operationTimeout(Duration.ofSeconds(1)))
+                .start();
     }
 
     private static NGridNode awaitLeader(TestCluster nodes) {
@@ -50,14 +59,14 @@ class StateDivergenceTest {
 
     @Test
     void H43_divergedFollowerStopsServingAndOthersContinue() throws IOException {
-        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3, starter::start).start()) {
             NGridNode leader = awaitLeader(nodes);
             map(leader).put("a", "1");
             NGridNode follower = nodes.all().stream()
                     .filter(node -> node != leader)
                     .findFirst()
                     .orElseThrow();
-            nodes.faults(follower).flipsBits = true;
+            starter.faults(follower).flipsBits = true;
             map(leader).put("b", "rot");
             await().atMost(TIMEOUT).until(() -> follower.state() == NodeState.DEGRADED);
             assertThat(follower.reason())
@@ -88,11 +97,11 @@ class StateDivergenceTest {
     @Test
     @Tag("slow")
     void H43_divergedLeaderStepsDown() throws IOException {
-        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3, starter::start).start()) {
             NGridNode leader = awaitLeader(nodes);
             NodeId diverged = leader.id();
             map(leader).put("a", "1");
-            nodes.faults(leader).flipsBits = true;
+            starter.faults(leader).flipsBits = true;
             map(leader).put("b", "rot");
             await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
             NGridNode other = nodes.all().stream()
@@ -114,7 +123,7 @@ class StateDivergenceTest {
     @Test
     @Tag("slow")
     void H43_allNodesStopServingWithoutAgreeingMajority() throws IOException {
-        try (TestCluster nodes = new TestCluster(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
+        try (TestCluster nodes = twoNodesWithShortCalls()) {
             divide(nodes);
             for (NGridNode node : nodes.all()) {
                 assertThat(node.reason())
@@ -137,10 +146,10 @@ class StateDivergenceTest {
     /** The reopened group replays the log correctly, and never learns that its predecessor was divided. */
     @Test
     void servesLocalReadsAgainWhenReopeningEndsDivision() throws IOException {
-        try (TestCluster nodes = new TestCluster(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
+        try (TestCluster nodes = twoNodesWithShortCalls()) {
             NGridNode faulty = divide(nodes);
-            nodes.faults(faulty).flipsBits = false;
-            nodes.faults(faulty).shortageOnce = true;
+            starter.faults(faulty).flipsBits = false;
+            starter.faults(faulty).shortageOnce = true;
 
             await().atMost(TIMEOUT).until(() -> nodes.all().stream().allMatch(NGridNode::canServe));
             await().atMost(TIMEOUT)
@@ -151,11 +160,11 @@ class StateDivergenceTest {
     }
 
     /** Corrupts the state of the leader of two nodes, waits until both have stopped serving, and returns that leader. */
-    private static NGridNode divide(TestCluster nodes) {
+    private NGridNode divide(TestCluster nodes) {
         NGridNode leader = awaitLeader(nodes);
         await().ignoreExceptionsInstanceOf(NGridException.class)
                 .untilAsserted(() -> map(leader).put("a", "1"));
-        nodes.faults(leader).flipsBits = true;
+        starter.faults(leader).flipsBits = true;
         await().ignoreExceptionsInstanceOf(NGridException.class).until(() -> {
             boolean degraded = nodes.all().stream().allMatch(node -> node.state() == NodeState.DEGRADED);
             if (!degraded) {

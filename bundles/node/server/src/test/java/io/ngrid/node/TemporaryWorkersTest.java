@@ -17,6 +17,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,7 @@ class TemporaryWorkersTest {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 1).start();
+        cluster = new TestCluster(directory, 1, NGridNodes::start).start();
         node = cluster.node(1);
     }
 

@@ -18,6 +18,7 @@ import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class ThreeNodesTest {
 
     @BeforeAll
     static void start() throws IOException {
-        nodes = new TestCluster(directory, 3).start();
+        nodes = new TestCluster(directory, 3, NGridNodes::start).start();
         threads = Executors.newFixedThreadPool(16);
         await().atMost(Timeouts.HANG).until(() -> nodes.node(1).leader().isPresent());
     }

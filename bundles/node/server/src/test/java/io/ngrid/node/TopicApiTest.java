@@ -20,9 +20,8 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.client.ListenerHost;
-import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ class TopicApiTest {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 1).start();
+        cluster = new TestCluster(directory, 1, NGridNodes::start).start();
         node = cluster.node(1);
         orders = node.topic("orders", Codecs.string());
     }
@@ -60,9 +59,7 @@ class TopicApiTest {
     }
 
     private void restart() {
-        node.close();
-        node = TestCluster.start(
-                cluster.config(1), new SkippingLanes(node.id()), new CoreElectionFactory(), new NqueueStorageFactory());
+        node = cluster.start(1);
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
-import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,12 +88,8 @@ class WorkersAtCloseTest {
 
     @Test
     void aConsumerThatWaitsForTheClusterToFormEndsAtClose() {
-        int[] ports = Ports.free(2);
-        NGridConfig forming = config().port(ports[0])
-                .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
-                .operationTimeout(Duration.ofMinutes(10))
-                .build();
-        try (NGridNode node = NGridNodes.start(forming)) {
+        try (TestCluster forming = new TestCluster(directory, 2, NGridNodes::start)) {
+            NGridNode node = forming.start(1, config -> config.operationTimeout(Duration.ofMinutes(10)));
             QueueConsumer consumer = QueueConsumer.start(
                     node.queue("forming", Codecs.string()), ConsumerSettings.DEFAULT, element -> {});
             Thread receiver = threads("forming-receive").get(0);

@@ -46,15 +46,15 @@ class ClientExamplesTest {
     @TempDir
     static Path directory;
 
-    private static AmqpCluster plain;
-    private static AmqpCluster secured;
+    private static Endpoints plain;
+    private static Endpoints secured;
 
-    private AmqpCluster cluster = plain;
+    private Endpoints cluster = plain;
 
     @BeforeAll
     static void start() throws Exception {
-        plain = new AmqpCluster(directory.resolve("plain"));
-        secured = new AmqpCluster(directory.resolve("secured"), ServerCertificate.create(directory.resolve("tls")));
+        plain = new Endpoints(directory.resolve("plain"));
+        secured = new Endpoints(directory.resolve("secured"), ServerCertificate.create(directory.resolve("tls")));
     }
 
     @AfterAll
@@ -78,7 +78,7 @@ class ClientExamplesTest {
         DistributedQueue<String> poison = strings("poison");
         AtomicInteger deliveries = new AtomicInteger();
         JmsConnectionFactory factory = new JmsConnectionFactory(
-                AmqpCluster.USER, AmqpCluster.PASSWORD, cluster.environment().get("NGRID_JMS"));
+                Endpoints.USER, Endpoints.PASSWORD, cluster.environment().get("NGRID_JMS"));
 
         try (JMSContext context = factory.createContext()) {
             Queue queue = context.createQueue("poison");

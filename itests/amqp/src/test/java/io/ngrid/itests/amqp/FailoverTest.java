@@ -1,6 +1,6 @@
 package io.ngrid.itests.amqp;
 
-import static io.ngrid.itests.amqp.AmqpCluster.NODES;
+import static io.ngrid.itests.amqp.Endpoints.NODES;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -57,7 +57,7 @@ class FailoverTest {
                 .map(proxy -> "amqp://127.0.0.1:" + proxy.port())
                 .toList();
 
-        try (JmsWorkload load = new JmsWorkload(addresses, AmqpCluster.USER, AmqpCluster.PASSWORD)) {
+        try (JmsWorkload load = new JmsWorkload(addresses, Endpoints.USER, Endpoints.PASSWORD)) {
             load.start();
             load.awaitProgress();
             assertThat(temporaryDestinations(0)).hasSize(3);

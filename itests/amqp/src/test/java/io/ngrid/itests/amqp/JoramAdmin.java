@@ -55,7 +55,7 @@ public final class JoramAdmin implements Admin {
         bindings.put(
                 name,
                 () -> new JmsConnectionFactory(
-                        AmqpCluster.USER, AmqpCluster.PASSWORD, nodes.get((test + lookups++) % nodes.size())));
+                        Endpoints.USER, Endpoints.PASSWORD, nodes.get((test + lookups++) % nodes.size())));
     }
 
     @Override

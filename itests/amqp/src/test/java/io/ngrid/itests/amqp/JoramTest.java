@@ -36,7 +36,7 @@ class JoramTest {
     private static Run jakarta;
     private static Run javax;
 
-    private record Run(AmqpCluster cluster, Map<String, Future<?>> results) {}
+    private record Run(Endpoints cluster, Map<String, Future<?>> results) {}
 
     @BeforeAll
     static void start() throws Exception {
@@ -80,7 +80,7 @@ class JoramTest {
         @SuppressWarnings("unchecked")
         var suite = (Function<List<String>, Map<String, Future<?>>>)
                 loader.loadClass(JoramSuite.class.getName()).getConstructor().newInstance();
-        AmqpCluster cluster = new AmqpCluster(directory.resolve(api));
+        Endpoints cluster = new Endpoints(directory.resolve(api));
         return new Run(cluster, suite.apply(cluster.addresses()));
     }
 

@@ -47,11 +47,11 @@ class MoveBacklogTest {
     @TempDir
     static Path directory;
 
-    private static AmqpCluster cluster;
+    private static Endpoints cluster;
 
     @BeforeAll
     static void start() {
-        cluster = new AmqpCluster(directory);
+        cluster = new Endpoints(directory);
     }
 
     @AfterAll
@@ -212,9 +212,7 @@ class MoveBacklogTest {
 
     private static Connection connect() throws JMSException {
         Connection connection = new JmsConnectionFactory(
-                        AmqpCluster.USER,
-                        AmqpCluster.PASSWORD,
-                        cluster.addresses().get(1))
+                        Endpoints.USER, Endpoints.PASSWORD, cluster.addresses().get(1))
                 .createConnection();
         connection.start();
         return connection;

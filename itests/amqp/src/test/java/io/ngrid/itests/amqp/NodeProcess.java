@@ -30,7 +30,7 @@ public final class NodeProcess {
                 .build();
         AmqpConfig amqp = AmqpConfig.builder()
                 .port(Integer.parseInt(args[4]))
-                .authenticator(AmqpCluster.LOGIN)
+                .authenticator(Endpoints.LOGIN)
                 .build();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         try (NGridNode node = NGridNodes.start(config);

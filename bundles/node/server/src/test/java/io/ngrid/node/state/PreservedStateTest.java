@@ -3,7 +3,6 @@ package io.ngrid.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Codecs;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridBackups;
@@ -26,8 +25,7 @@ import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
-import io.ngrid.testkit.Ports;
-import io.ngrid.testkit.Timeouts;
+import io.ngrid.testkit.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
@@ -47,23 +45,27 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every setting and element state through a restart, a snapshot and the three restore routes, on real nodes and disks. */
 class PreservedStateTest {
     private final StorageFactory storage = new NqueueStorageFactory();
-    private final List<NGridNode> nodes = new ArrayList<>();
-    private final int[] ports = Ports.free(3);
+    private TestCluster nodes;
     private int backups;
 
     @TempDir
     Path directory;
 
+    @BeforeEach
+    void createCluster() {
+        nodes = new TestCluster(directory, 3, NGridNodes::start);
+    }
+
     @AfterEach
     void closeAll() {
-        nodes.forEach(NGridNode::close);
-        nodes.clear();
+        nodes.close();
     }
 
     @Test
@@ -92,29 +94,28 @@ class PreservedStateTest {
     void restart() throws IOException {
         backUp(source());
         closeAll();
-        verify(start("source", 0), Row::restarted);
+        verify(start("source", 1), Row::restarted);
     }
 
     /** The source's log starts after its data, so a new node has to receive a snapshot. */
     @Test
     void snapshot() throws IOException {
         backUp(source());
-        verify(start("learner", 1, 0), Row::restarted);
+        verify(start("learner", 2, 1), Row::restarted);
     }
 
     @Test
     void offlineRestore() throws IOException {
         NGridBackups.restore(backUp(source()), new NodeId("restored"), directory.resolve("restored"), line -> {});
-        verify(start("restored", 1), Row::offline);
+        verify(start("restored", 2), Row::offline);
     }
 
     @Test
     void onlineRestoreThroughAFollower() throws IOException {
         Path backup = backUp(source());
         closeAll();
-        List<NodeView> cluster = IntStream.range(0, 3)
-                .mapToObj(i -> start("node-" + i, i, 0, 1, 2))
-                .toList();
+        List<NodeView> cluster =
+                nodes.start().all().stream().map(NodeView.class::cast).toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
                 .isEqualTo(
                         "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, queue sub = 4, topics = 1, map m = 3, producers = 3; "
@@ -130,9 +131,9 @@ class PreservedStateTest {
         try (OutputStream out = Files.newOutputStream(file)) {
             NGridBackups.export(backUp(source()), Selection.ALL, null, out, line -> {});
         }
-        start("imported", 1).importLines(file, false, line -> {});
+        start("imported", 2).importLines(file, false, line -> {});
         closeAll();
-        verify(start("imported", 1), Row::online);
+        verify(start("imported", 2), Row::online);
     }
 
     private NodeView source() {
@@ -186,7 +187,7 @@ class PreservedStateTest {
                                 PreservedState.keyed(state).reasonsKey(),
                                 reasons(grid, PreservedState.keyed(state)))),
                 new Random(1));
-        return start("source", 0);
+        return start("source", 1);
     }
 
     private static Consumer<SavedState.BodySink> fromFirst(List<byte[]> bodies) {
@@ -200,17 +201,10 @@ class PreservedStateTest {
                         .forEach(number -> sink.body(number, grid.bodies.read(queue.reasonsKey(), number))));
     }
 
-    private NodeView start(String id, int port, int... peers) {
-        NGridNode node = NGridNodes.start(Timeouts.config()
-                .nodeId(id)
-                .port(ports[port])
-                .peers(IntStream.of(peers)
-                        .mapToObj(peer -> "127.0.0.1:" + ports[peer])
-                        .toArray(String[]::new))
-                .dataDirectory(directory.resolve(id))
-                .build());
-        nodes.add(node);
-        return (NodeView) node;
+    private NodeView start(String id, int number, int... peers) {
+        return (NodeView) nodes.start(
+                number,
+                config -> config.nodeId(id).peers(nodes.addresses(peers)).dataDirectory(directory.resolve(id)));
     }
 
     private static String lastError(NodeView node, long sequence) {

@@ -1,7 +1,5 @@
 package io.ngrid.itests.amqp;
 
-import static org.awaitility.Awaitility.await;
-
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.Authenticator;
@@ -9,47 +7,36 @@ import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Ports;
-import io.ngrid.testkit.Timeouts;
+import io.ngrid.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Three nodes in this process, each with an AMQP server. */
-final class AmqpCluster implements AutoCloseable {
+/** The AMQP servers of a {@link TestCluster} of three nodes, as other projects' clients address them. */
+final class Endpoints implements AutoCloseable {
     static final int NODES = 3;
     static final String USER = "tester";
     static final String PASSWORD = "secret";
     static final Authenticator LOGIN = Authenticator.of(USER, PASSWORD, "admin");
 
-    private final List<NGridNode> nodes = new ArrayList<>();
+    private final TestCluster nodes;
     private final List<AmqpServer> servers = new ArrayList<>();
     private final List<AtomicInteger> logins = new ArrayList<>();
     private final ServerCertificate certificate;
 
-    AmqpCluster(Path directory) {
+    Endpoints(Path directory) {
         this(directory, null);
     }
 
     /** Uses TLS, unless the certificate is null. */
-    AmqpCluster(Path directory, ServerCertificate certificate) {
+    Endpoints(Path directory, ServerCertificate certificate) {
         this.certificate = certificate;
-        int[] ports = Ports.free(NODES);
-        String[] peers =
-                Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new);
-        for (int i = 0; i < NODES; i++) {
-            String id = "node-" + (i + 1);
-            NGridNode node = NGridNodes.start(Timeouts.config()
-                    .nodeId(id)
-                    .port(ports[i])
-                    .peers(peers)
-                    .dataDirectory(directory.resolve(id))
-                    .build());
-            nodes.add(node);
+        nodes = new TestCluster(directory, NODES, NGridNodes::start).start().awaitReady();
+        for (NGridNode node : nodes.all()) {
             AtomicInteger count = new AtomicInteger();
             logins.add(count);
             Authenticator counting = (user, password) -> {
@@ -62,12 +49,11 @@ final class AmqpCluster implements AutoCloseable {
             }
             servers.add(AmqpServers.start(node, config.build()));
         }
-        await().until(() -> nodes.stream().allMatch(NGridNode::canServe));
     }
 
     /** The last node, which is the last choice of clients. */
     NGridNode node() {
-        return nodes.get(NODES - 1);
+        return nodes.node(NODES);
     }
 
     List<String> addresses() {
@@ -98,6 +84,6 @@ final class AmqpCluster implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(AmqpServer::close);
-        nodes.forEach(NGridNode::close);
+        nodes.close();
     }
 }
