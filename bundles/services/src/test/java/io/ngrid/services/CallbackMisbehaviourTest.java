@@ -178,7 +178,7 @@ class CallbackMisbehaviourTest {
                     .matches(
                             switch (kind.runsOn) {
                                 case CALLER -> "caller";
-                                case CALLBACK_THREAD -> "ngrid-node-1-callback";
+                                case CALLBACK_THREAD -> "ngrid-node-1-callback" + (service ? "-consumer" : "");
                                 case DEDICATED_THREAD -> "ngrid-.*(listener-node|listener-temporary|" + name + ").*";
                             });
         }

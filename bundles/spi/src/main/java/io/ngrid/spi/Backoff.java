@@ -31,6 +31,15 @@ public final class Backoff {
         this(initial.toNanos(), max.toNanos());
     }
 
+    /** Returns a delay after it has been doubled a number of times, for callers that count their attempts elsewhere. */
+    public static Duration doubled(Duration initial, int times, Duration max) {
+        Duration delay = initial;
+        for (int i = 0; i < times && !delay.isZero() && delay.compareTo(max) < 0; i++) {
+            delay = delay.multipliedBy(2);
+        }
+        return delay.compareTo(max) < 0 ? delay : max;
+    }
+
     /** Returns the delay before the next attempt, and doubles the delay for the attempt after that. */
     public long nextNanos() {
         long delayNanos = nextNanos;

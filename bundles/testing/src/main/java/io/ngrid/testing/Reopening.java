@@ -7,6 +7,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueAdmin;
+import io.ngrid.spi.gateway.GatewayHost;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -48,7 +49,9 @@ final class Reopening implements InvocationHandler {
     }
 
     static NGridNode node(Supplier<NGridNode> current) {
-        return new Reopening(current, current::get, null).as(NGridNode.class);
+        Class<?>[] types = {NGridNode.class, GatewayHost.class};
+        return (NGridNode) Proxy.newProxyInstance(
+                GatewayHost.class.getClassLoader(), types, new Reopening(current, current::get, null));
     }
 
     /** Whether a handle stems from another result of {@link #node} than the given one. */

@@ -118,16 +118,11 @@ class TestNodeTest {
     void evaluatesSelectorsAndWarnsOfInvalidOnes() {
         DistributedTopic<String> sales = grid.topic("sales", Codecs.string());
         DistributedQueue<String> large = sales.subscribe("large", HeaderFilter.selector("amount > 100"));
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        PrintStream original = System.err;
-        System.setErr(new PrintStream(log, true, UTF_8));
         DistributedQueue<String> mistyped;
-        try {
+        try (LogCapture log = LogCapture.start()) {
             mistyped = sales.subscribe("mistyped", HeaderFilter.selector("amount >> 100"));
-        } finally {
-            System.setErr(original);
+            assertThat(log.text()).containsOnlyOnce("event=selector_invalid queue=sales.mistyped");
         }
-        assertThat(log.toString(UTF_8)).containsOnlyOnce("event=selector_invalid queue=sales.mistyped");
         grid.restart();
 
         sales.publish("small", OfferOptions.NONE.withHeader("amount", "50"));

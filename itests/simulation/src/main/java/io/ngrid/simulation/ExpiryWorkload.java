@@ -68,9 +68,7 @@ final class ExpiryWorkload {
         if (kind < 5) {
             QueueAction.Offer offer = new QueueAction.Offer(BoundedQueueMonitor.QUEUE, values(1 + random.nextInt(3)));
             return List.of(
-                    random.nextBoolean()
-                            ? write(client, offer)
-                            : client.offerWaiting(offer, random.nextInt(2_000) * MILLI, plan.operationTimeoutNanos()));
+                    random.nextBoolean() ? write(client, offer) : offerWaiting(client, offer, random.nextInt(2_000)));
         } else if (kind < 8) {
             return List.of(write(client, new QueueAction.Poll(BoundedQueueMonitor.QUEUE, 1 + random.nextInt(3))));
         } else if (kind < 10) {
@@ -82,6 +80,16 @@ final class ExpiryWorkload {
             return List.of(write(client, new MapAction.PutWithTtl(put(key), ttl)));
         }
         return List.of(step(client, key));
+    }
+
+    /** Waits as a blocking offer does, or as a gateway does for a step. Both use the same rotation [S5]. */
+    private CompletableFuture<?> offerWaiting(GridClient client, QueueAction.Offer offer, int millis) {
+        if (millis % 3 != 0) {
+            return client.offerWaiting(offer, millis * MILLI, plan.operationTimeoutNanos());
+        }
+        CompletableFuture<GridClient.WriteResult> turn = client.awaitTurn(offer.queue());
+        Action step = new CompositeAction.Atomically(List.of(), List.of(offer));
+        return turn.thenCompose(woken -> client.writeInTurn(step, turn, plan.operationTimeoutNanos()));
     }
 
     /**

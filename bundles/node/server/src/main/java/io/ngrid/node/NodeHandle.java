@@ -40,6 +40,8 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.gateway.GatewayHost;
+import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeStatus;
@@ -56,20 +58,40 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The node as one application sees it. Getters read the state that the engine last published; operations are submitted to its event loop. */
-class NodeHandle implements NGridNode {
+class NodeHandle implements NGridNode, GatewayHost {
     /** How long an iteration waits for this node to catch up before it reads from the leader instead. */
     private static final long CATCH_UP_NANOS = 2_000_000_000L;
 
     final NodeParts parts;
     private final Application application;
+    private final String bundle;
     private final LockScope locks;
     private final TemporaryQueues.Scope temporaries;
+    private volatile @Nullable GatewayNode gateway;
 
     NodeHandle(NodeParts parts, Application application, String bundle) {
         this.parts = parts;
         this.application = application;
+        this.bundle = bundle;
         this.locks = parts.locks.scope(bundle);
         this.temporaries = parts.temporaries.new Scope(this, bundle);
+    }
+
+    /** Looked up for each use, because a bundle that starts again gets new threads. */
+    BundleClients.Client client() {
+        return parts.clients.of(bundle);
+    }
+
+    @Override
+    public GatewayNode gateway() {
+        GatewayNode existing = gateway;
+        return existing != null ? existing : createGateway();
+    }
+
+    private synchronized GatewayNode createGateway() {
+        GatewayNode created = gateway != null ? gateway : new GatewayHandle(parts, application, bundle);
+        gateway = created;
+        return created;
     }
 
     public final NodeStatus status() {
@@ -150,7 +172,12 @@ class NodeHandle implements NGridNode {
     @Override
     public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
         parts.codecs.add("queue", settings.name(), codec);
-        return new ClusterQueue<>(settings, codec, parts.client, parts.timeoutNanos, parts.workers::add, application);
+        return open(settings, codec);
+    }
+
+    final <E> ClusterQueue<E> open(QueueSettings settings, Codec<E> codec) {
+        return new ClusterQueue<>(
+                settings, codec, client().calls(), parts.timeoutNanos, parts.workers::add, application);
     }
 
     @Override
@@ -186,7 +213,7 @@ class NodeHandle implements NGridNode {
                 settings,
                 keys,
                 values,
-                parts.client,
+                client().calls(),
                 new LocalReplica(settings.name()),
                 parts.timeoutNanos,
                 application.audit());
@@ -194,7 +221,7 @@ class NodeHandle implements NGridNode {
 
     @Override
     public AtomicResult atomically(List<? extends AtomicPart> parts) {
-        return this.parts.steps.run(null, parts);
+        return client().steps().run(null, parts);
     }
 
     @Override
@@ -251,12 +278,12 @@ class NodeHandle implements NGridNode {
 
     @Override
     public CompletableFuture<AtomicResult> atomicallyAsync(List<? extends AtomicPart> parts) {
-        return this.parts.steps.runAsync(parts);
+        return client().steps().runAsync(parts);
     }
 
     @Override
     public AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts) {
-        return this.parts.steps.run(Objects.requireNonNull(id, "id"), parts);
+        return client().steps().run(Objects.requireNonNull(id, "id"), parts);
     }
 
     @Override

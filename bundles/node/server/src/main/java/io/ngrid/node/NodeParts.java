@@ -4,7 +4,6 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.client.Application;
-import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.lock.LeaseClock;
 import io.ngrid.node.client.lock.NodeLocks;
@@ -35,7 +34,7 @@ final class NodeParts {
     final EventLoopClient client;
     final StorageFactory storage;
     final CatalogClient definitions;
-    final AtomicSteps steps;
+    final BundleClients clients;
     final NodeLocks locks;
     final TemporaryQueues temporaries;
     final Backups backups;
@@ -71,7 +70,7 @@ final class NodeParts {
         this.client = new EventLoopClient(config.nodeId(), engine, System::nanoTime, leaseClock, callbacks);
         this.backups = new Backups(config, engine, client, storage);
         this.definitions = new CatalogClient(client, timeoutNanos);
-        this.steps = new AtomicSteps(client, timeoutNanos);
+        this.clients = new BundleClients(client, callbacks, timeoutNanos);
         this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, leaseClock);
         this.temporaries = new TemporaryQueues(config.nodeId(), client, timeoutNanos, listenerThreads);
         this.management = new ManagementAgent(config, engine, locks::overdueSingletons, savesEvents);

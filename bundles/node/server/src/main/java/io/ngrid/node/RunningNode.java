@@ -296,11 +296,13 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     public void closeLocks(String bundle) {
         parts.locks.bundleStopped(bundle);
         parts.temporaries.bundleStopped(bundle);
+        parts.clients.bundleStopped(bundle);
     }
 
     @Override
     public void bundleUninstalled(String bundle) {
         parts.management.consumers.bundleUninstalled(bundle);
+        parts.clients.bundleStopped(bundle);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -43,7 +44,7 @@ class SelectorsTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        cluster = new TestCluster(directory, 3).start();
+        cluster = new TestCluster(directory, 3, NGridNodes::start).start();
         await().until(() -> cluster.all().stream()
                 .allMatch(each -> each.leader().isPresent() && each.featureLevel() == FeatureLevel.LATEST));
         List<NGridNode> followers = cluster.all().stream()

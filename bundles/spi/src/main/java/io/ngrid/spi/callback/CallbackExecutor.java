@@ -8,6 +8,8 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,9 @@ public final class CallbackExecutor implements AutoCloseable {
 
     private final String name;
     private final long sampleNanos;
-    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final @Nullable ClassLoader loader;
+    private final @Nullable CallbackExecutor parent;
+    private final Set<CallbackExecutor> children = ConcurrentHashMap.newKeySet();
     private final CallbackLog log = new CallbackLog();
     private final Thread watchdog;
 
@@ -81,10 +85,41 @@ public final class CallbackExecutor implements AutoCloseable {
     }
 
     CallbackExecutor(String name, long sampleNanos) {
+        this(name, sampleNanos, null);
+    }
+
+    private CallbackExecutor(String name, long sampleNanos, @Nullable CallbackExecutor parent) {
         this.name = name;
         this.sampleNanos = sampleNanos;
+        this.parent = parent;
+        this.loader = parent == null ? Thread.currentThread().getContextClassLoader() : parent.loader;
         this.watchdog = Threads.repeating(name + "-watchdog", this::watch);
+        watchdog.setContextClassLoader(loader);
         watchdog.start();
+    }
+
+    /**
+     * Starts an executor with separate threads and limits, which ends with this one at the latest.
+     *
+     * @param owner is appended to the name of its threads
+     * @return the new executor, or this one if it is closed
+     */
+    public synchronized CallbackExecutor child(String owner) {
+        if (closed) {
+            return this;
+        }
+        CallbackExecutor child = new CallbackExecutor(name + "-" + owner, sampleNanos, this);
+        children.add(child);
+        return child;
+    }
+
+    /** Lets the threads end after the remaining tasks, without waiting for them. The parent runs later tasks. */
+    public void retire() {
+        synchronized (this) {
+            closed = true;
+            notifyAll();
+        }
+        threads().forEach(LockSupport::unpark);
     }
 
     /**
@@ -112,7 +147,7 @@ public final class CallbackExecutor implements AutoCloseable {
         long caller = Thread.currentThread().getId();
         boolean interrupted = false;
         try {
-            while (!closed && queueOf(caller).refuses()) {
+            while ((!closed || parent != null) && queueOf(caller).refuses()) { // a retired child stays bounded
                 long left = deadline - System.nanoTime();
                 if (left <= 0 || queueOf(caller).isSuspended()) {
                     throw overloaded();
@@ -157,7 +192,7 @@ public final class CallbackExecutor implements AutoCloseable {
     }
 
     /**
-     * Queues a task. Once the executor is closed and drained, the task runs on the current thread.
+     * Queues a task. Once the executor is closed and drained, its parent runs the task, or else the current thread.
      *
      * @param caller ID of the thread that made the call
      * @param bytes the memory that the task retains
@@ -176,7 +211,9 @@ public final class CallbackExecutor implements AutoCloseable {
                 lastBusySample = sample;
             }
         }
-        if (terminated) {
+        if (terminated && parent != null) {
+            parent.execute(caller, bytes, body);
+        } else if (terminated) {
             body.run();
         } else if (sleeping != null) {
             LockSupport.unpark(sleeping);
@@ -190,12 +227,10 @@ public final class CallbackExecutor implements AutoCloseable {
             if (closed) {
                 return;
             }
-            closed = true;
-            notifyAll();
+            retire();
         }
-        List<Thread> threads = threads();
-        threads.forEach(LockSupport::unpark);
-        Threads.join(threads);
+        children.forEach(CallbackExecutor::retire);
+        Threads.join(threads());
         for (Thread thread : threads()) {
             if (thread instanceof Runner runner && runner.current != null && runner != Thread.currentThread()) {
                 log.stack("callback_interrupted", runner, "a completion was still running at shutdown");
@@ -209,6 +244,7 @@ public final class CallbackExecutor implements AutoCloseable {
         List<Thread> all = new ArrayList<>(shared.runners);
         all.addAll(isolated.runners);
         all.add(watchdog);
+        children.forEach(child -> all.addAll(child.threads()));
         return all;
     }
 
@@ -242,6 +278,9 @@ public final class CallbackExecutor implements AutoCloseable {
             }
             reports.forEach(Runnable::run); // outside the lock, which the event loop takes too
             if (terminated) {
+                if (parent != null) {
+                    parent.children.remove(this);
+                }
                 return;
             }
             LockSupport.parkNanos(this, idle ? Long.MAX_VALUE : due - System.nanoTime());

@@ -49,6 +49,39 @@ class CallbackExecutorTest {
     }
 
     @Test
+    void childIsIndependentOfItsBlockedSibling() throws Exception {
+        try (CallbackExecutor parent = new CallbackExecutor("test", FAST)) {
+            CallbackExecutor blocked = parent.child("blocked");
+            for (long caller = 0; caller < 100; caller++) {
+                blocked.execute(-caller, 0, gate::join);
+            }
+            await().untilAsserted(
+                            () -> assertThatThrownBy(() -> blocked.admit(0)).isInstanceOf(OverloadedException.class));
+
+            CallbackExecutor other = parent.child("other");
+            other.admit(0);
+            submit(other, self()).get();
+            gate.complete(true);
+        }
+    }
+
+    @Test
+    void retiredChildEndsItsThreadsAndPassesLaterTasksToItsParent() throws Exception {
+        try (CallbackExecutor parent = new CallbackExecutor("test")) {
+            CallbackExecutor child = parent.child("bundle");
+            CompletableFuture<Thread> first = new CompletableFuture<>();
+            child.execute(self(), 0, () -> first.complete(Thread.currentThread()));
+            assertThat(first.get().getName()).isEqualTo("test-bundle");
+            child.retire();
+            first.get().join();
+
+            CompletableFuture<Thread> later = new CompletableFuture<>();
+            child.execute(self(), 0, () -> later.complete(Thread.currentThread()));
+            assertThat(later.get().getName()).isEqualTo("test");
+        }
+    }
+
+    @Test
     void suspendsOnlyTheCallerThatBlocksAllThreads() throws Exception {
         try (CallbackExecutor executor = new CallbackExecutor("test", FAST)) {
             AtomicInteger started = new AtomicInteger();

@@ -17,12 +17,14 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.gateway.StepResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Combines several parts into one atomic action, and maps its result back to the parts [Q19]. */
@@ -69,28 +71,55 @@ public final class AtomicSteps {
     public CompletableFuture<AtomicResult> runAsync(List<? extends AtomicPart> given) {
         List<AtomicPart> parts = List.copyOf(given);
         SplitParts split = prepare(parts);
-        CompositeAction.Atomically step = split.action();
-        boolean needsLevel = needsKnownLevel(step, parts.size());
-        Operation<GridClient.WriteResult, AtomicResult> operation = new Operation<>(
-                client,
-                step.bytes(),
-                timeoutNanos,
-                remaining -> {
-                    int level = client.level();
-                    checkLevel(step, parts.size(), needsLevel ? Math.max(FeatureLevel.FIRST, level) : level);
-                    return client.write(step, remaining);
-                },
-                response -> {
+        Operation<GridClient.WriteResult, AtomicResult> operation =
+                operation(split.action(), parts.size(), null, response -> {
                     AtomicResult result = split.result(Failures.expect(Result.Step.class, response));
                     StepOutcomes.record(parts, result.status());
                     return result;
-                },
-                client.callbacks());
+                });
         var unused = operation.whenComplete((result, error) -> {
             if (error instanceof RuntimeException failure) {
                 StepOutcomes.failed(parts, failure);
             }
         });
+        return start(operation, needsKnownLevel(split.action(), parts.size()));
+    }
+
+    /**
+     * See {@link io.ngrid.spi.gateway.GatewayNode#step}.
+     *
+     * @param turn see {@link GridClient#writeInTurn}
+     */
+    public CompletableFuture<StepResult> runForGateway(
+            List<? extends AtomicPart> parts, @Nullable CompletableFuture<GridClient.WriteResult> turn) {
+        CompositeAction.Atomically step = prepare(parts).action();
+        return start(
+                operation(step, parts.size(), turn, response -> StepResults.of(step, response, client.state())),
+                needsKnownLevel(step, parts.size()));
+    }
+
+    private <T> Operation<GridClient.WriteResult, T> operation(
+            CompositeAction.Atomically step,
+            int parts,
+            @Nullable CompletableFuture<GridClient.WriteResult> turn,
+            Function<GridClient.WriteResult, T> mapping) {
+        return new Operation<>(
+                client,
+                step.bytes(),
+                timeoutNanos,
+                remaining -> {
+                    int level = client.level();
+                    checkLevel(
+                            step,
+                            parts,
+                            level == GridClient.UNKNOWN && needsKnownLevel(step, parts) ? FeatureLevel.FIRST : level);
+                    return turn == null ? client.write(step, remaining) : client.writeInTurn(step, turn, remaining);
+                },
+                mapping,
+                client.callbacks());
+    }
+
+    private <T> CompletableFuture<T> start(Operation<GridClient.WriteResult, T> operation, boolean needsLevel) {
         if (operation.admit()) {
             levelGate.send(operation, needsLevel);
         }

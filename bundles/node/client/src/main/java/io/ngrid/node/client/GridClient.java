@@ -30,10 +30,10 @@ public interface GridClient {
     /** A receive ends with the element that reaches this size. The state does not know sizes, so the proxy releases the others. */
     long MAX_RECEIVE_BYTES = 32 << 20;
 
-    /** Maximum number of pending calls of a node [R7]. */
+    /** Maximum number of pending calls of each kind in a node [R7]. */
     int MAX_PENDING_CALLS = 65_536;
 
-    /** Maximum total size of the pending calls of a node [R7]. */
+    /** Maximum total size of the pending calls of a node, apart from receives, settlements and renewals [R7]. */
     long MAX_PENDING_BYTES = 64 << 20;
 
     /**
@@ -73,6 +73,16 @@ public interface GridClient {
      */
     CompletableFuture<WriteResult> receiveWaiting(DeliveryAction.Receive receive, long waitNanos, long timeoutNanos);
 
+    /**
+     * Waits for the leader's wake for room in a queue, without proposing anything [S5].
+     *
+     * @return a future that has no timeout
+     */
+    CompletableFuture<WriteResult> awaitTurn(String queue);
+
+    /** Like {@link #write}, but uses the wake with which a result of {@link #awaitTurn} has completed. */
+    CompletableFuture<WriteResult> writeInTurn(Action action, CompletableFuture<WriteResult> turn, long timeoutNanos);
+
     /** A linearizable read [L1] that sees the writes issued before it. */
     CompletableFuture<ReadResult> read(Query query, long timeoutNanos);
 
@@ -88,6 +98,9 @@ public interface GridClient {
 
     /** The ID of this node; empty if this client runs no application code. */
     String node();
+
+    /** Whether another client belongs to the same node. */
+    boolean isSameNode(GridClient other);
 
     /** The state that this node has applied, or null before there is one. The cluster may be ahead of it. */
     @Nullable

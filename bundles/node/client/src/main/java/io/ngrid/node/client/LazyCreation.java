@@ -41,6 +41,7 @@ final class LazyCreation {
     private static final long MAX_QUEUED_BYTES = GridClient.MAX_PENDING_BYTES;
 
     private final GridClient client;
+    private final Drain drain;
     private final Action create;
     final ClassListResolver classes;
     private final long timeoutNanos;
@@ -58,6 +59,7 @@ final class LazyCreation {
     /** Takes the codec of a queue, or the key and value codecs of a map. */
     LazyCreation(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
+        this.drain = new Drain(client);
         this.create = create;
         this.classes = new ClassListResolver(client, create, codecs);
         this.timeoutNanos = timeoutNanos;
@@ -94,6 +96,7 @@ final class LazyCreation {
         if (created || isCreatedLocally()) {
             operation.send(() -> recreate(operation));
         } else {
+            drain.await();
             enqueue(operation);
         }
     }
@@ -309,7 +312,7 @@ final class LazyCreation {
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
             client.selectors().executed(create);
-            sendQueued();
+            drain.run(this::sendQueued);
         }
     }
 

@@ -13,16 +13,19 @@ final class LevelGate {
 
     private final GridClient client;
     private final long timeoutNanos;
+    private final Drain drain;
 
     // Guarded by this. An operation is removed only after it is sent, so that no later one overtakes it.
     private final Queue<Operation<?, ?>> waiting = new ArrayDeque<>();
 
     LevelGate(GridClient client, long timeoutNanos) {
         this.client = client;
+        this.drain = new Drain(client);
         this.timeoutNanos = timeoutNanos;
     }
 
     void send(Operation<?, ?> operation, boolean needsLevel) {
+        drain.await();
         boolean open;
         boolean first;
         synchronized (this) {
@@ -35,7 +38,8 @@ final class LevelGate {
         if (open) {
             operation.send(null);
         } else if (first) {
-            var unused = client.read(ANY_READ, timeoutNanos).whenComplete((answer, error) -> release(error));
+            var unused = client.read(ANY_READ, timeoutNanos)
+                    .whenComplete((answer, error) -> drain.run(() -> release(error)));
         }
     }
 

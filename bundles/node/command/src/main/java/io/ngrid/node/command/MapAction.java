@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Actions that change the entries of a map. */
 public sealed interface MapAction extends Action {
+    String map();
+
     /**
      * Puts a value if the condition holds. Returns {@link Result.Previous}.
      *
@@ -52,6 +54,11 @@ public sealed interface MapAction extends Action {
      * @param ttlNanos from 1 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
     record PutWithTtl(MapAction.Put put, long ttlNanos) implements MapAction {
+        @Override
+        public String map() {
+            return put.map();
+        }
+
         @Override
         public long bytes() {
             return put.bytes();
@@ -192,6 +199,11 @@ public sealed interface MapAction extends Action {
      * @param keep whether an existing entry keeps its deadline
      */
     record PutWithExpiry(MapAction.Put put, long ttlNanos, boolean keep) implements MapAction {
+        @Override
+        public String map() {
+            return put.map();
+        }
+
         @Override
         public long bytes() {
             return put.bytes();

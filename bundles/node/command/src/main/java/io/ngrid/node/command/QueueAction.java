@@ -13,8 +13,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Actions that add elements to a queue, or remove them without a lease. */
 public sealed interface QueueAction extends Action {
+    /** An offer to a queue, or a publication to a topic. */
+    sealed interface Adding extends QueueAction {
+        String queue();
+
+        /** The number of its elements. */
+        int count();
+    }
+
     /** Appends one or more elements, all or none. Returns {@link Result.Flag}: false if they do not fit. */
-    record Offer(String queue, List<byte[]> bodies) implements QueueAction {
+    record Offer(String queue, List<byte[]> bodies) implements Adding {
+        @Override
+        public int count() {
+            return bodies.size();
+        }
+
         @Override
         public long bytes() {
             return Action.totalBytes(bodies);
@@ -47,7 +60,12 @@ public sealed interface QueueAction extends Action {
      *
      * @param delayNanos from 1 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
-    record OfferDelayed(String queue, List<byte[]> bodies, long delayNanos) implements QueueAction {
+    record OfferDelayed(String queue, List<byte[]> bodies, long delayNanos) implements Adding {
+        @Override
+        public int count() {
+            return bodies.size();
+        }
+
         @Override
         public long bytes() {
             return Action.totalBytes(bodies);
@@ -194,7 +212,7 @@ public sealed interface QueueAction extends Action {
             long delayNanos,
             boolean duplicateOmitted,
             Set<UUID> unmatched)
-            implements QueueAction {
+            implements Adding {
         // Below feature level 10, the flags are a boolean, so older releases reject the other two as malformed.
         private static final int HAS_KEY = 1;
         private static final int DUPLICATE_OMITTED = 2;
@@ -235,6 +253,11 @@ public sealed interface QueueAction extends Action {
 
         public byte[] body() {
             return element.toArray();
+        }
+
+        @Override
+        public int count() {
+            return 1;
         }
 
         @Override

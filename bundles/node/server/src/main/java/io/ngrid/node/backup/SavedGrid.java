@@ -16,6 +16,7 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.QueueState.RangeConsumer;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.storage.Checkpoints;
@@ -44,8 +45,6 @@ import org.jspecify.annotations.Nullable;
  * committed.
  */
 public final class SavedGrid implements AutoCloseable {
-    /** Says which AMQP clients are connected, which is of no use to another cluster or at another time. */
-    private static final String AMQP_CLAIMS = "ngrid.amqp.claims";
 
     private final SavedState files;
     private final GridState checkpoint;
@@ -293,7 +292,7 @@ public final class SavedGrid implements AutoCloseable {
         List<MapState> maps = state.maps()
                 .values()
                 .filter(map -> selection.hasMap(map.settings().name()))
-                .filter(map -> selection.map() != null || !map.settings().name().equals(AMQP_CLAIMS))
+                .filter(map -> selection.map() != null || !map.settings().name().equals(GatewayNode.CLAIMS))
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
         List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();

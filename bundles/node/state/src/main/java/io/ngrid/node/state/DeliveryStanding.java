@@ -1,11 +1,13 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.DeliveryId;
 import io.ngrid.api.consumer.Standing;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +71,30 @@ public final class DeliveryStanding {
     public static boolean isLeased(GridState replica, String queue, Result.Received received) {
         QueueState state = replica.queue(queue);
         return state != null && state.created() == received.queue() && state.isLeasedTo(received);
+    }
+
+    /** Whether an element may follow one of a queue's deliveries [Q41]. True if the replica is older than one of them. */
+    public static boolean mayHaveFollower(GridState replica, String name, List<DeliveryId> held) {
+        QueueState queue = replica.queue(name);
+        QueueState indexed = queue == null ? null : queue.withIndexedKeys();
+        for (DeliveryId id : held) {
+            boolean may = indexed == null || indexed.created() != id.queue()
+                    ? replica.appliedIndex() < id.queue()
+                    : indexed.totals().receipts() < id.receipt() || hasFollower(indexed, id, replica.time());
+            if (may) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasFollower(QueueState queue, DeliveryId id, long now) {
+        DeliveryRecord lease = lease(queue, new DeliveryRef("", id.queue(), id.sequence(), id.receipt()));
+        return lease != null
+                && lease.orderingKey() != 0
+                && !queue.isBlocked()
+                && queue.origin() == null
+                && Receives.follower(queue, lease.orderingKey(), now) != 0;
     }
 
     private static @Nullable DeliveryRecord lease(QueueState queue, DeliveryRef id) {

@@ -68,14 +68,14 @@ public final class FanOut {
     static void forEach(GridState state, Action action, BiConsumer<Action, List<QueueState>> consumer) {
         Map<String, List<QueueState>> byTopic = new HashMap<>();
         for (Action part : parts(action)) {
-            String target = target(part);
+            String target = part instanceof QueueAction.Adding offer ? offer.queue() : "";
             if (Names.isTopic(target)) {
                 consumer.accept(part, matching(byTopic.computeIfAbsent(target, state::subscriptionsOf), part));
             }
         }
     }
 
-    private static List<? extends Action> parts(Action action) {
+    static List<? extends Action> parts(Action action) {
         if (action instanceof CompositeAction.Idempotent once) {
             return parts(once.action());
         }
@@ -85,14 +85,12 @@ public final class FanOut {
         return action instanceof CompositeAction.OfferEach each ? each.offers() : List.of(action);
     }
 
-    private static String target(Action action) {
-        if (action instanceof QueueAction.Offer offer) {
-            return offer.queue();
-        }
-        if (action instanceof QueueAction.OfferDelayed offer) {
-            return offer.queue();
-        }
-        return action instanceof QueueAction.OfferWith offer ? offer.queue() : "";
+    /** Whether an offer is a publication that enters a subscription. */
+    static boolean reaches(QueueAction.Adding offer, QueueState subscription) {
+        String topic = subscription.settings().deliveries().topic();
+        return topic != null
+                && offer.queue().equals(Names.ofTopic(topic))
+                && !matching(List.of(subscription), offer).isEmpty();
     }
 
     private static List<QueueState> matching(List<QueueState> subscriptions, Action publication) {

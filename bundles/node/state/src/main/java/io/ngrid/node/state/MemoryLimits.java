@@ -53,7 +53,7 @@ public final class MemoryLimits {
             return null;
         }
         Footprint footprint = FanOut.footprint(state, action);
-        if (mapsFull && footprint.mapBytes() > 0) {
+        if (mapsFull && footprint.mapBytes() > 0 && !GatewayClaims.isExempt(state, action)) {
             return "maps are full: they take " + mapBytes + " bytes on every node, maps.memory.max = " + maxMapBytes
                     + ". Remove entries, or raise the limit on every node";
         }

@@ -24,6 +24,8 @@ public final class Publications {
     /** What a copy counts at least towards the limit of an action, which thereby also bounds the number of copies. */
     static final int MIN_COPY_BYTES = 64;
 
+    private static final String FULL_PREFIX = "subscription ";
+
     private final Execution execution;
     private final QueueExecution queues;
     private final long now;
@@ -42,6 +44,17 @@ public final class Publications {
         }
         UUID selector = filter.selectorDigest().orElse(null);
         return selector == null ? filter.matches(headers) : !unmatched.contains(selector);
+    }
+
+    /**
+     * The subscription whose capacity has rejected an action, or null for any other result. Results are part of the
+     * state hash, so the message cannot change, and no field can be added for the name.
+     */
+    public static @Nullable String fullSubscription(Result result) {
+        return result instanceof Result.Failed failed && failed.reason() == Reason.SUBSCRIPTION_FULL
+                ? failed.message()
+                        .substring(FULL_PREFIX.length(), failed.message().indexOf(' ', FULL_PREFIX.length()))
+                : null;
     }
 
     /** Publishes a valid offer that is no duplicate. */
@@ -126,7 +139,7 @@ public final class Publications {
                 execution.rollBack(before);
                 return Execution.rejected(
                         Reason.SUBSCRIPTION_FULL,
-                        "subscription " + subscription.settings().name() + " of topic " + name(topic) + " is full with "
+                        FULL_PREFIX + subscription.settings().name() + " of topic " + name(topic) + " is full with "
                                 + subscription.totalSize()
                                 + " elements, so no subscription got the publication. Consume, purge or delete it, raise its capacity, or set its full.policy to drop-oldest");
             }

@@ -87,10 +87,16 @@ final class Receives {
     }
 
     private void addFollower(QueueState queue, long key, Map<Long, Long> keysByFollower) {
-        long follower = queue.follower(key, now);
-        if (follower != 0 && !isDeliveredAlone(queue, queue.record(follower))) {
+        long follower = follower(queue, key, now);
+        if (follower != 0) {
             keysByFollower.put(follower, key);
         }
+    }
+
+    /** The element that can be leased after those of a key that are in flight, or 0. The keys must be indexed. */
+    static long follower(QueueState queue, long key, long now) {
+        long follower = queue.follower(key, now);
+        return follower == 0 || isDeliveredAlone(queue, queue.record(follower)) ? 0 : follower;
     }
 
     /** The queue to receive from; null, with no effect, if there is none or the action is invalid. */

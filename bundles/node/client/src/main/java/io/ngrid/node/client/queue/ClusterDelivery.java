@@ -21,6 +21,7 @@ import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.gateway.Settlement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,6 +230,20 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery {
             }
             return valid;
         });
+    }
+
+    /** Like {@link #startReturn}, for any end of the delivery. */
+    CompletableFuture<Boolean> startSettlement(Settlement settlement, long nanos) {
+        String reason = DeliveryAction.truncateReason(settlement.reason());
+        if (settlement.kind().returns()) {
+            return startReturn(
+                    DurationLimits.delay(settlement.delay()), settlement.kind() == Settlement.Kind.FAIL, reason, nanos);
+        }
+        handling.end(System.nanoTime(), true);
+        DeliveryAction action = settlement.kind() == Settlement.Kind.ACK
+                ? new DeliveryAction.Ack(id)
+                : new DeliveryAction.Reject(id, reason);
+        return ClusterCalls.writeInternal(client, action, nanos, this::settled);
     }
 
     /** Like {@link #startReturn}, for an extension. */

@@ -38,6 +38,7 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.gateway.Settlement;
 import io.ngrid.spi.view.Audit;
 import java.time.Duration;
 import java.util.AbstractQueue;
@@ -429,6 +430,14 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                 .giveBack(DurationLimits.delay(delay), true, DeliveryAction.truncateReason(reason));
     }
 
+    /** See {@link io.ngrid.spi.gateway.GatewayNode#settle}. */
+    public static CompletableFuture<List<Settlement.Result>> settle(
+            ClusterQueue<byte[]> queue, List<Settlement> settlements) {
+        return new DeliveryBatch<>(
+                        settlements.stream().map(Settlement::delivery).toList(), queue.receiver, queue.calls)
+                .settle(settlements);
+    }
+
     @Override
     public Delivery<E> resume(Delivery<E> delivery) {
         return receiver.resume(delivery);
@@ -496,7 +505,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     /** Also detects another handle to the same queue. */
     private void checkNotSelf(Collection<?> elements, String message) {
-        if (elements instanceof ClusterQueue<?> other && other.name.equals(name) && other.client == client) {
+        if (elements instanceof ClusterQueue<?> other && other.name.equals(name) && other.client.isSameNode(client)) {
             throw new IllegalArgumentException(message);
         }
     }

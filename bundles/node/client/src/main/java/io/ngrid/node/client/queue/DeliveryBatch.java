@@ -7,6 +7,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.consumer.ForwardingDelivery;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.spi.gateway.Settlement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,9 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /** Extends or returns many deliveries of one queue. Each is a separate action, and the proxy packs them into few log entries. Used once. */
 final class DeliveryBatch<E> {
@@ -42,8 +45,7 @@ final class DeliveryBatch<E> {
     /** Returns the elements of a key last to first, because a return makes the later deliveries stale without an attempt [Q41]. */
     CompletableFuture<List<Delivery<E>>> giveBack(long delayNanos, boolean counted, String reason) {
         List<Item<E>> ordered = new ArrayList<>(items);
-        ordered.sort(Comparator.comparingLong(
-                item -> item.own().orderingKey().isPresent() ? -item.own().sequence() : Long.MIN_VALUE));
+        ordered.sort(Comparator.comparingLong(DeliveryBatch::returnOrder));
         return run(ordered, (item, timeoutNanos) -> {
             for (Delivery<?> next = item.given();
                     next instanceof ForwardingDelivery<?> wrapper;
@@ -52,6 +54,34 @@ final class DeliveryBatch<E> {
             }
             return item.own().startReturn(delayNanos, counted, reason, timeoutNanos);
         });
+    }
+
+    /** See {@link io.ngrid.spi.gateway.GatewayNode#settle}. The settlements must be those of this batch's deliveries. */
+    CompletableFuture<List<Settlement.Result>> settle(List<Settlement> settlements) {
+        long deadline = System.nanoTime() + calls.timeoutNanos();
+        Map<Integer, CompletableFuture<Settlement.Result>> results = new TreeMap<>();
+        Comparator<Integer> order = Comparator.<Integer, Boolean>comparing(
+                        i -> settlements.get(i).kind().returns())
+                .thenComparingLong(i -> settlements.get(i).kind().returns() ? returnOrder(items.get(i)) : 0);
+        return calls.combineAsync(
+                () -> {
+                    IntStream.range(0, items.size())
+                            .boxed()
+                            .sorted(order)
+                            .forEach(i -> results.put(
+                                    i,
+                                    items.get(i)
+                                            .own()
+                                            .startSettlement(settlements.get(i), deadline - System.nanoTime())
+                                            .handle((valid, failure) ->
+                                                    new Settlement.Result(failure == null && valid, failure))));
+                    return results.values();
+                },
+                () -> results.values().stream().map(CompletableFuture::join).toList());
+    }
+
+    private static long returnOrder(Item<?> item) {
+        return item.own().orderingKey().isPresent() ? -item.own().sequence() : Long.MIN_VALUE;
     }
 
     /** @param start sends the action of one delivery with a timeout; its result is whether the delivery was valid */

@@ -167,16 +167,15 @@ final class CallCompleter {
             } else if (call instanceof PendingWrite write) {
                 switch (write.phase) {
                     case QUEUED -> fail(write, timeouts.neverSent(writes.window()), now);
-                    case WAITING -> expireWait(write, now);
+                    case WAITING -> endWait(write, WaitingCalls.expiredResult(write), now);
                     case IN_FLIGHT -> expireInFlight(write, now);
                 }
             }
         }
     }
 
-    private void expireWait(PendingWrite write, long now) {
+    void endWait(PendingWrite write, GridClient.WriteResult result, long now) {
         remove(write, now);
-        GridClient.WriteResult result = WaitingCalls.expiredResult(write);
         complete(write, () -> write.succeed(result));
     }
 
@@ -292,14 +291,15 @@ final class CallCompleter {
                 && write.phase != PendingWrite.Phase.WAITING
                 && write.knownNotExecuted();
         if (unused && connection.canSend()) {
-            out.send(new Request.Decline(WaitingCalls.queue(write), WaitingCalls.waitsForRoom(write), write.wake));
+            WaitingCalls.Key key = write.turn != null ? write.turn : WaitingCalls.key(write);
+            out.send(new Request.Decline(key.queue(), key.room(), write.wake));
         }
     }
 
     private void untrack(PendingCall<?> call, long now) {
         if (call.finished) {
             orphans--;
-        } else {
+        } else if (!(call instanceof PendingWrite turn && turn.turnOnly)) {
             batcher.onCompleted(call, now);
             if (!(call instanceof PendingWrite write && write.waits())) {
                 out.measured(call instanceof PendingWrite, now - call.startNanos, now);

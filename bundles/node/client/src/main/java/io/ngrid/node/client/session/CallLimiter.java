@@ -1,13 +1,19 @@
 package io.ngrid.node.client.session;
 
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Limits the number and total size of pending calls [R7]. Blocked threads are admitted in FIFO order. */
+/** Limits the number and total size of pending calls [R7]. Blocked threads take turns by their queue or map, and are admitted
+ * in FIFO order within it, so that many callers of one queue delay others by only one call.
+ */
 final class CallLimiter {
     private final ReentrantLock lock = new ReentrantLock();
-    private final ArrayDeque<Condition> waiters = new ArrayDeque<>();
+    private final Map<String, ArrayDeque<Condition>> waiters = new LinkedHashMap<>();
     private final int maxCalls;
     private final long maxBytes;
     private int calls;
@@ -21,11 +27,13 @@ final class CallLimiter {
     /**
      * Acquires capacity for a call. A call that exceeds the byte limit is admitted when no other is pending.
      *
+     * @param target supplies the name of its queue or map, if it has to wait
      * @param waitNanos how long to block; 0 to fail immediately
      * @param interruptible if false, an interrupt does not end the wait, and the interrupt flag is preserved
      * @return false on timeout
      */
-    boolean acquire(long size, long waitNanos, boolean interruptible) throws InterruptedException {
+    boolean acquire(long size, Supplier<String> target, long waitNanos, boolean interruptible)
+            throws InterruptedException {
         boolean interrupted = false;
         lock.lock();
         try {
@@ -37,10 +45,11 @@ final class CallLimiter {
                 return false;
             }
             Condition waiter = lock.newCondition();
-            waiters.add(waiter);
+            String name = target.get();
             try {
+                waiters.computeIfAbsent(name, key -> new ArrayDeque<>()).add(waiter);
                 long remaining = waitNanos;
-                while (waiters.peek() != waiter || !hasCapacity(size)) {
+                while (next() != waiter || !hasCapacity(size)) {
                     if (remaining <= 0) {
                         return false;
                     }
@@ -58,7 +67,7 @@ final class CallLimiter {
                 add(size);
                 return true;
             } finally {
-                waiters.remove(waiter);
+                leave(name, waiter);
                 signalNext();
             }
         } finally {
@@ -92,8 +101,26 @@ final class CallLimiter {
         bytes += size;
     }
 
+    /** Removes a waiter. If it was the next one, the other waiters of its target move to the back. */
+    private void leave(String target, Condition waiter) {
+        boolean wasNext = next() == waiter;
+        ArrayDeque<Condition> own = waiters.get(target);
+        if (own != null) {
+            own.remove(waiter);
+            if (own.isEmpty()) {
+                waiters.remove(target);
+            } else if (wasNext) {
+                waiters.put(target, waiters.remove(target));
+            }
+        }
+    }
+
+    private @Nullable Condition next() {
+        return waiters.isEmpty() ? null : waiters.values().iterator().next().peek();
+    }
+
     private void signalNext() {
-        Condition next = waiters.peek();
+        Condition next = next();
         if (next != null) {
             next.signal();
         }

@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write is QUEUED without a sequence, and then IN_FLIGHT with one sequence until it completes, across leader changes
  * [S3]. A blocking poll, receive or offer that finds no element or no capacity becomes WAITING, again without a sequence.
- * It is QUEUED again by the next wake, or completes when its wait expires [S5]. There are no other transitions.
+ * It is QUEUED again by the next wake, or completes when its wait expires [S5]. A call that only waits for its turn is WAITING from its start to its wake. There are no other
+ * transitions.
  */
 public final class ClientProxy {
     private static final long IDLE_NANOS = 3_600_000_000_000L;
+    private static final GridClient.WriteResult TURN = new GridClient.WriteResult(new Result.Flag(true), List.of());
 
     /** The effects of the proxy. Implementations must not call back into it. */
     public interface Out {
@@ -94,6 +96,10 @@ public final class ClientProxy {
             completer.reject(call, new NodeClosedException("not executed: the node is closed"));
         } else if (outOfServiceReason != null) {
             completer.reject(call, outOfServiceError());
+        } else if (call instanceof PendingWrite turn && turn.turnOnly) {
+            completer.track(turn);
+            startWaiting(turn);
+            flush();
         } else {
             completer.track(call);
             batcher.onSubmitted(call, writes.queuedCount() + reads.queuedCount() == 0, now);
@@ -396,10 +402,14 @@ public final class ClientProxy {
         } else if (retired) {
             completer.failSettled(write, closedError(), now);
         } else {
-            write.phase = PendingWrite.Phase.WAITING;
-            waiting.add(write);
-            completer.reschedule(write, write.waitEnd());
+            startWaiting(write);
         }
+    }
+
+    private void startWaiting(PendingWrite write) {
+        write.phase = PendingWrite.Phase.WAITING;
+        waiting.add(write);
+        completer.reschedule(write, write.waitEnd());
     }
 
     private void onRejected(UUID session, long sequence, Rejection rejection) {
@@ -453,9 +463,13 @@ public final class ClientProxy {
             out.send(new Request.Decline(wake.queue(), wake.room(), wake.wake()));
             return;
         }
+        call.prepareRetry(now, wake.wake(), connection.generation());
+        if (call.turnOnly) {
+            completer.endWait(call, TURN, now);
+            return;
+        }
         waiting.remove(call);
         call.arrival = ++lastArrival;
-        call.prepareRetry(now, wake.wake(), connection.generation());
         writes.add(call);
         batcher.release();
         completer.reschedule(call, call.definiteDeadline());

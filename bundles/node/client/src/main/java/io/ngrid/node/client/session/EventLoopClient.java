@@ -17,6 +17,7 @@ import io.ngrid.node.state.WriteCost;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,19 +65,26 @@ public final class EventLoopClient implements GridClient {
         }
     }
 
-    private final LoggedWarnings warnings = new LoggedWarnings();
-    private final PublicationSelectors selectors = new PublicationSelectors(this);
+    private final LoggedWarnings warnings;
+    private final PublicationSelectors selectors;
     private final String node;
     private final Inbox inbox;
     private final LongSupplier nanoTime;
     private final LongSupplier leaseClock;
     private final LongSupplier thread;
-    private final CallLimiter limiter;
+    private final CallAdmission admission;
+    private final long maxCopiesWeight;
+    private final AtomicReference<@Nullable Thread> callbackThread;
     private final @Nullable CallbackExecutor callbacks;
     private final PendingCall.Owner owner = new PendingCall.Owner() {
         @Override
         public void onCompleted(PendingCall<?> call) {
-            limiter.release(call.weight);
+            admission.onCompleted(call);
+        }
+
+        @Override
+        public void onWaiting(PendingCall<?> call) {
+            admission.onWaiting(call);
         }
 
         @Override
@@ -94,8 +102,6 @@ public final class EventLoopClient implements GridClient {
             return thread.getAsLong();
         }
     };
-
-    private volatile @Nullable Thread callbackThread;
 
     /**
      * Creates a client that runs no application code.
@@ -149,12 +155,37 @@ public final class EventLoopClient implements GridClient {
         this.nanoTime = nanoTime;
         this.leaseClock = leaseClock;
         this.thread = thread;
-        this.limiter = new CallLimiter(maxCalls, maxBytes);
+        this.admission = new CallAdmission(maxCalls, maxBytes);
+        this.maxCopiesWeight = maxBytes / 2;
+        this.warnings = new LoggedWarnings();
+        this.selectors = new PublicationSelectors(this);
+        this.callbackThread = new AtomicReference<>();
+    }
+
+    /** Creates a client that shares the node and its limits with another one, but not the threads for application code. */
+    public EventLoopClient(EventLoopClient shared, CallbackExecutor callbacks) {
+        this.node = shared.node;
+        this.callbacks = callbacks;
+        this.inbox = shared.inbox;
+        this.nanoTime = shared.nanoTime;
+        this.leaseClock = shared.leaseClock;
+        this.thread = shared.thread;
+        this.admission = shared.admission;
+        this.maxCopiesWeight = shared.maxCopiesWeight;
+        this.warnings = shared.warnings;
+        this.selectors = shared.selectors;
+        this.callbackThread = shared.callbackThread;
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isSameNode(GridClient other) {
+        return other instanceof EventLoopClient client && client.inbox == inbox;
     }
 
     /** Registers the current thread as the callback thread. Must be the first task that runs on it. */
     public void enterCallbackThread() {
-        callbackThread = Thread.currentThread();
+        callbackThread.set(Thread.currentThread());
     }
 
     @Override
@@ -192,6 +223,21 @@ public final class EventLoopClient implements GridClient {
     @Override
     public CompletableFuture<WriteResult> offerWaiting(QueueAction offer, long waitNanos, long timeoutNanos) {
         return submitWaiting(offer, waitNanos, timeoutNanos);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> awaitTurn(String queue) {
+        return submit(PendingWrite.turn(queue, nanoTime.getAsLong(), MAX_NANOS, owner), false);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> writeInTurn(
+            Action action, CompletableFuture<WriteResult> turn, long timeoutNanos) {
+        PendingWrite write = new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner);
+        if (turn instanceof PendingWrite woken && woken.owner.equals(owner)) { // not the wake of an earlier node
+            write.useWakeOf(woken);
+        }
+        return submit(write, false);
     }
 
     private CompletableFuture<WriteResult> submitWaiting(Action action, long waitNanos, long timeoutNanos) {
@@ -267,7 +313,7 @@ public final class EventLoopClient implements GridClient {
 
     @Override
     public boolean onCallbackThread() {
-        return Thread.currentThread() == callbackThread;
+        return Thread.currentThread() == callbackThread.get();
     }
 
     private <T> CompletableFuture<T> submit(PendingCall<T> call, boolean interruptible) {
@@ -276,10 +322,9 @@ public final class EventLoopClient implements GridClient {
             long maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
                     ? 0
                     : call.definiteDeadline() - nanoTime.getAsLong();
-            if (!limiter.acquire(call.weight, maxWaitNanos, interruptible)) {
-                return CompletableFuture.failedFuture(
-                        new OverloadedException("not executed: too many operations are pending on this node"));
-            }
+            admission.admit(call, maxWaitNanos, interruptible);
+        } catch (OverloadedException e) {
+            return CompletableFuture.failedFuture(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(new CancellationException("interrupted before it was sent"));
@@ -289,7 +334,7 @@ public final class EventLoopClient implements GridClient {
             submitted = inbox.submit(call);
         } finally {
             if (!submitted) {
-                limiter.release(call.weight);
+                admission.onCompleted(call);
             }
         }
         return submitted
@@ -297,14 +342,18 @@ public final class EventLoopClient implements GridClient {
                 : CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
     }
 
-    /** Otherwise the pending publications to a topic with many subscriptions could delay all other calls by minutes [R7]. */
+    /** Otherwise the pending publications to a topic with many subscriptions could delay all other calls by minutes [R7].
+     * The weight has a maximum, so that no call needs the whole limit.
+     */
     private long copiesWeight(Action action) {
         GridState state = state();
         if (state == null || state.subscriptions().byTopic().isEmpty()) {
             return 0;
         }
         WriteCost cost = WriteCost.of(state, action);
-        return cost.copies() <= 1 ? 0 : cost.bytes() - action.bytes() + (cost.copies() - 1) * COPY_BYTES;
+        return cost.copies() <= 1
+                ? 0
+                : Math.min(maxCopiesWeight, cost.bytes() - action.bytes() + (cost.copies() - 1) * COPY_BYTES);
     }
 
     private static long clamp(long nanos) {

@@ -18,6 +18,9 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
         /** Called just before the future completes, on the callback thread or the calling thread. */
         default void onCompleted(PendingCall<?> call) {}
 
+        /** Called on the event loop when the call starts to wait for an element or for room. */
+        default void onWaiting(PendingCall<?> call) {}
+
         /** Called on the caller's thread after it has cancelled the future. */
         default void onCancelled(PendingCall<?> call) {}
 
@@ -43,6 +46,10 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
 
     /** What it counts against the node's limit on pending bytes. Set before it is submitted. */
     long weight;
+
+    /** The limiter in which it holds capacity, if any. */
+    @Nullable
+    CallLimiter limiter;
 
     /** Whether completing it only unblocks a thread. Set by that thread, possibly after the call has completed. */
     volatile boolean awaited;

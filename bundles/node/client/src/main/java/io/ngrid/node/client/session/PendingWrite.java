@@ -8,6 +8,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A write that has not completed, including a poll, receive or offer that waits [S5]. */
@@ -57,6 +58,15 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     /** Whether it has been on the wait list before. */
     boolean waitedBefore;
 
+    /** The wait list against whose limit it counts, if any. */
+    WaitingCalls.@Nullable Key countedAs;
+
+    /** Whether it only waits for a wake, and is never sent. Its caller passes the wake to another write. */
+    boolean turnOnly;
+
+    /** The wait list of the turn whose wake it uses, if any. A step can have several queues. */
+    WaitingCalls.@Nullable Key turn;
+
     PendingWrite(Action action, long startNanos, long waitNanos, long timeoutNanos, Owner owner) {
         super(startNanos, timeoutNanos, owner);
         this.action = action;
@@ -65,6 +75,22 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         this.parts = new BodyAssembler(
                 action instanceof DeliveryAction.Leasing ? GridClient.MAX_RECEIVE_BYTES : Long.MAX_VALUE);
         this.bytes = Request.OVERHEAD_BYTES + action.bytes();
+    }
+
+    /** Creates a call that completes with {@code Flag(true)} when the leader wakes it for room in a queue. */
+    static PendingWrite turn(String queue, long startNanos, long waitNanos, Owner owner) {
+        PendingWrite turn =
+                new PendingWrite(new QueueAction.Offer(queue, List.of()), startNanos, waitNanos, waitNanos, owner);
+        turn.turnOnly = true;
+        turn.phase = Phase.WAITING;
+        return turn;
+    }
+
+    /** Takes over the wake with which a turn has completed. */
+    void useWakeOf(PendingWrite woken) {
+        turn = WaitingCalls.key(woken);
+        wake = woken.wake;
+        wakeConnection = woken.wakeConnection;
     }
 
     /** Prepares a woken call for another proposal, with a new sequence. */

@@ -26,7 +26,7 @@ final class WaitingCalls {
     private static final WriteResult FULL_WITH_OPTIONS =
             new WriteResult(new Result.Offered(Result.Verdict.FULL, 0), List.of());
 
-    private record Key(String queue, boolean room) {}
+    record Key(String queue, boolean room) {}
 
     private final Map<Key, TreeMap<Long, PendingWrite>> lists = new LinkedHashMap<>();
     private final Map<Key, Integer> reported = new LinkedHashMap<>();
@@ -43,6 +43,7 @@ final class WaitingCalls {
         Key key = key(call);
         call.position = call.waitedBefore && !key.room ? --first : ++last;
         call.waitedBefore = true;
+        call.owner.onWaiting(call);
         lists.computeIfAbsent(key, k -> new TreeMap<>()).put(call.position, call);
         changed(key, 1);
     }
@@ -104,7 +105,7 @@ final class WaitingCalls {
     }
 
     static boolean waitsForRoom(PendingWrite call) {
-        return call.action instanceof QueueAction.Offer || call.action instanceof QueueAction.OfferWith;
+        return call.action instanceof QueueAction.Adding;
     }
 
     /** The result of a call whose wait has expired. */
@@ -116,10 +117,7 @@ final class WaitingCalls {
     }
 
     static String queue(PendingWrite call) {
-        if (call.action instanceof QueueAction.Offer offer) {
-            return offer.queue();
-        }
-        if (call.action instanceof QueueAction.OfferWith offer) {
+        if (call.action instanceof QueueAction.Adding offer) {
             return offer.queue();
         }
         if (call.action instanceof QueueAction.Poll poll) {
@@ -131,7 +129,7 @@ final class WaitingCalls {
         throw new IllegalStateException("only polls, receives and offers wait, not " + call.action);
     }
 
-    private static Key key(PendingWrite call) {
+    static Key key(PendingWrite call) {
         return new Key(queue(call), waitsForRoom(call));
     }
 }

@@ -10,7 +10,11 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
@@ -123,6 +127,55 @@ class EventLoopClientTest {
     }
 
     @Test
+    void receivesAndSettlementsHaveTheirOwnLimits() {
+        EventLoopClient client = limitedClient(1, 1 << 20);
+        Action ack = new DeliveryAction.Ack(new DeliveryRef("q", 1, 1, 1));
+        for (Action first : List.of(
+                offer(1), new DeliveryAction.Receive("q", 1, SECOND), new LockAction.Renew("lock", 1, SECOND))) {
+            assertThat(client.write(first, 0)).isNotDone();
+        }
+        for (Action second : List.of(offer(1), new QueueAction.Poll("q", 1), ack)) {
+            assertThatThrownBy(client.write(second, 0)::join).hasCauseInstanceOf(OverloadedException.class);
+        }
+    }
+
+    @Test
+    void waitingCallHoldsNoCapacityAndLeavesPlacesForOtherQueues() {
+        EventLoopClient client = limitedClient(1, 1 << 20);
+        WaitingCalls waiting = new WaitingCalls();
+        for (int i = 0; i < CallAdmission.WAITING_PER_QUEUE; i++) {
+            assertThat(client.offerWaiting(offer(1 << 19), HOUR, 0)).isNotDone();
+            waiting.add(inbox.write(i));
+        }
+        assertThatThrownBy(client.offerWaiting(offer(1), HOUR, 0)::join)
+                .hasCauseInstanceOf(OverloadedException.class)
+                .hasMessageContaining("64 of them for queue q");
+        assertThat(client.pollWaiting(new QueueAction.Poll("q", 1), HOUR, 0)).isNotDone();
+
+        inbox.write(0).succeed(OK);
+        assertThat(client.offerWaiting(offer(1), HOUR, 0)).isNotDone();
+    }
+
+    @Test
+    void blockedCallersOfDifferentQueuesTakeTurns() throws Exception {
+        EventLoopClient client = limitedClient(1, 1 << 20);
+        client.write(offer(1), HOUR);
+        List<String> queues = List.of("q", "q", "q", "other");
+        for (String queue : queues) {
+            Thread caller = new Thread(() -> client.write(new QueueAction.Offer(queue, List.of()), HOUR));
+            caller.start();
+            await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+        }
+        List<String> admitted = new ArrayList<>();
+        while (admitted.size() < queues.size()) {
+            inbox.write(admitted.size()).succeed(OK);
+            await().until(() -> inbox.size() == admitted.size() + 2);
+            admitted.add(((QueueAction.Offer) inbox.write(admitted.size() + 1).action).queue());
+        }
+        assertThat(admitted).containsExactly("q", "other", "q", "q");
+    }
+
+    @Test
     void byteLimitAdmitsOversizedCallOnlyAlone() {
         EventLoopClient client = limitedClient(100, 1_000);
         CompletableFuture<?> large = client.write(offer(5_000), SECOND);
@@ -189,7 +242,7 @@ class EventLoopClientTest {
         EventLoopClient client = limitedClient(1, 1 << 20);
         client.write(offer(1), HOUR);
         AtomicReference<CompletableFuture<?>> waiting = new AtomicReference<>();
-        Thread thread = new Thread(() -> waiting.set(client.pollWaiting(new QueueAction.Poll("q", 1), HOUR, HOUR)));
+        Thread thread = new Thread(() -> waiting.set(client.offerWaiting(offer(1), HOUR, HOUR)));
         thread.start();
         await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
         thread.interrupt();

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Query;
@@ -86,6 +87,17 @@ final class ProxyScript implements ClientProxy.Out {
 
     PendingWrite offerWaiting(String element, long waitMillis) {
         return submit(new PendingWrite(offerOf(element), now, waitMillis * MILLI, TIMEOUT * MILLI, NO_OWNER));
+    }
+
+    PendingWrite awaitTurn() {
+        return submit(PendingWrite.turn("q", now, 3_600_000 * MILLI, NO_OWNER));
+    }
+
+    PendingWrite stepInTurn(PendingWrite turn) {
+        PendingWrite step = new PendingWrite(
+                new CompositeAction.Atomically(List.of(), List.of(offerOf("a"))), now, 0, TIMEOUT * MILLI, NO_OWNER);
+        step.useWakeOf(turn);
+        return submit(step);
     }
 
     PendingRead size() {

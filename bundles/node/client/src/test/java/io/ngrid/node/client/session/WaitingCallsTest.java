@@ -181,6 +181,22 @@ class WaitingCallsTest {
     }
 
     @Test
+    void turnProposesNothingAndItsStepDeclinesAnUnusedWake() {
+        PendingWrite turn = script.awaitTurn();
+        assertThat(script.sent()).containsExactly("interest room 1");
+        script.respond(new Response.Wake("q", true, 7));
+        assertThat(turn).isCompleted();
+        assertThat(script.sent()).containsExactly("interest room 0");
+
+        script.offer("b");
+        script.reject(1, RejectReason.OVERLOADED); // blocks the queued writes
+        PendingWrite step = script.stepInTurn(turn);
+        script.sent();
+        script.withdraw(step);
+        assertThat(script.sent()).containsExactly("decline 7");
+    }
+
+    @Test
     void closeFailsWaitingCalls() {
         PendingWrite poll = script.pollWaiting(5_000);
         script.empty(1);

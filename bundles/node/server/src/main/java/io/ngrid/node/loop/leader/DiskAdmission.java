@@ -6,6 +6,7 @@ import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.state.FanOut;
+import io.ngrid.node.state.GatewayClaims;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.QueueState;
@@ -87,8 +88,10 @@ final class DiskAdmission {
         if (full == null) {
             return rejection;
         }
-        boolean drains =
-                (settled && !footprint.acks().isEmpty()) || footprint.count(Kind.POLLED_DEAD_LETTER) > 0 || freesSpace;
+        boolean drains = (settled && !footprint.acks().isEmpty())
+                || footprint.count(Kind.POLLED_DEAD_LETTER) > 0
+                || freesSpace
+                || GatewayClaims.isExempt(state, action);
         return drains && writtenBytes < room.stepBytes() ? null : full;
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.state.GridState;
@@ -87,10 +88,15 @@ final class ProposalTracker {
                 proposal.outcome = outcome;
                 admission.applied(proposal);
                 boolean noOp = outcome instanceof Outcome.Executed executed
-                        && executed.result().isNoOp();
+                        && (executed.result().isNoOp() || isFullStep(executed.result()));
                 wakes.applied(proposal.wake, noOp, now);
             }
         }
+    }
+
+    private static boolean isFullStep(Result result) {
+        return (result instanceof Result.Step step && step.verdict() == Result.Verdict.FULL)
+                || (result instanceof Result.Failed failed && failed.reason() == Result.Reason.SUBSCRIPTION_FULL);
     }
 
     /** Answers the applied proposals up to an index, in log order. */

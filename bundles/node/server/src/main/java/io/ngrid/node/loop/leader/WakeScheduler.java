@@ -1,9 +1,10 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.command.Action;
-import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.RoomDemand;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,10 +31,13 @@ final class WakeScheduler {
      */
     static final long PAUSE_NANOS = 50_000_000L;
 
-    private record Key(String queue, boolean room) {}
+    /** What each byte of such an offer adds to the pause, so that they write at most 1 MB/s to the log. */
+    static final long PAUSE_NANOS_PER_BYTE = 1_000;
 
-    /** The size of an offer. */
-    private record Size(int count, long bytes) {}
+    /** How long the failed offers of a queue are remembered without a waiter. A step waits again only after its result. */
+    private static final long MEMORY_NANOS = 5_000_000_000L;
+
+    private record Key(String queue, boolean room) {}
 
     /** A wake is outstanding until its proposal is applied, it is declined, its connection breaks, or it expires. */
     private static final class Outstanding {
@@ -42,7 +46,7 @@ final class WakeScheduler {
         boolean proposed;
 
         @Nullable
-        Size offered; // if its proposal is an offer
+        RoomDemand offered; // if it is a wake for room
 
         Outstanding(Member member, long expiresNanos) {
             this.member = member;
@@ -55,23 +59,38 @@ final class WakeScheduler {
         final LinkedHashMap<Member, Integer> waiters = new LinkedHashMap<>();
         final Map<Long, Outstanding> outstanding = new LinkedHashMap<>();
         private final Map<Member, Integer> unproposed = new HashMap<>();
-        private @Nullable Size tooLarge; // the last woken offer, if it did not fit
+        private @Nullable RoomDemand tooLarge; // the last woken offer, if it did not fit
         private long pauseEndsNanos;
+
+        /** The woken offers that have not fitted since the queue last changed. */
+        private int failures;
+
+        private @Nullable QueueState examined;
 
         WaitList(Key key) {
             this.key = key;
         }
 
         /** The maximum number of outstanding wakes, given the available elements or capacity. */
+        @SuppressWarnings("ReferenceEquality") // the state is immutable, so an unchanged queue is the same object
         long limit(GridState state, long nowNanos) {
             long ready = state.awaitedCount(key.queue, key.room);
-            boolean pauseExpired = nowNanos - pauseEndsNanos >= 0;
-            tooLarge = pauseExpired && waiters.isEmpty() ? null : tooLarge; // no waiters are left
-            Size last = tooLarge;
-            if (last == null || state.hasRoom(key.queue, last.count, last.bytes)) {
+            if (waiters.isEmpty() && nowNanos - pauseEndsNanos >= MEMORY_NANOS) {
+                tooLarge = null;
+            }
+            RoomDemand last = tooLarge;
+            QueueState queue = last == null ? null : state.queue(key.queue);
+            failures = queue == examined || examined == null ? failures : 0;
+            examined = queue;
+            if (last == null || state.hasRoom(key.queue, last.count(), last.bytes())) {
                 return ready;
             }
-            return pauseExpired ? Math.min(1, ready) : 0;
+            return nowNanos - pauseEndsNanos >= 0 && failures < rotation() ? Math.min(1, ready) : 0;
+        }
+
+        /** The number of wakes after which each waiter has had one. */
+        private long rotation() {
+            return (long) waiters.size() * waiters.values().stream().reduce(0, Math::max);
         }
 
         void wake(long number, Outstanding wake) {
@@ -79,7 +98,7 @@ final class WakeScheduler {
             unproposed.merge(wake.member, 1, Integer::sum);
         }
 
-        void proposed(long number, @Nullable Size offer) {
+        void proposed(long number, @Nullable RoomDemand offer) {
             Outstanding wake = outstanding.get(number);
             if (wake != null && !wake.proposed) {
                 wake.proposed = true;
@@ -96,7 +115,8 @@ final class WakeScheduler {
         void applied(long number, boolean noOp, long nowNanos) {
             Outstanding wake = outstanding.get(number);
             tooLarge = noOp && wake != null ? wake.offered : null;
-            pauseEndsNanos = nowNanos + PAUSE_NANOS;
+            failures = tooLarge == null ? 0 : failures + 1;
+            pauseEndsNanos = nowNanos + PAUSE_NANOS + (tooLarge == null ? 0 : tooLarge.bytes() * PAUSE_NANOS_PER_BYTE);
         }
 
         /** Whether only a change of the waiters or of the queue can lead to another wake. */
@@ -147,13 +167,10 @@ final class WakeScheduler {
         }
     }
 
-    void proposed(long number, Action action) {
+    void proposed(long number, Action action, GridState state) {
         WaitList list = listsByWake.get(number);
         if (list != null) {
-            Size offer = action instanceof QueueAction.Offer queueOffer
-                    ? new Size(queueOffer.bodies().size(), queueOffer.bytes())
-                    : action instanceof QueueAction.OfferWith ? new Size(1, action.bytes()) : null;
-            list.proposed(number, offer);
+            list.proposed(number, list.key.room ? RoomDemand.of(state, action, list.key.queue) : null);
         }
     }
 

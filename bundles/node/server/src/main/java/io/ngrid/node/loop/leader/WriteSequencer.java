@@ -136,7 +136,7 @@ final class WriteSequencer {
             session.reading = true;
             reads.add(LeaderRead.ofPoll(from, write, session));
         } else {
-            propose(from, write, session, cost);
+            propose(from, write, session, cost, state);
         }
     }
 
@@ -145,7 +145,7 @@ final class WriteSequencer {
         return queue != null && state.queues().containsKey(queue) && state.readyCount(queue) == 0;
     }
 
-    private void propose(Member from, Request.Write write, SessionWrites session, WriteCost cost) {
+    private void propose(Member from, Request.Write write, SessionWrites session, WriteCost cost, GridState state) {
         if (!gate.admitOrQueue(from, write)) {
             return;
         }
@@ -156,7 +156,7 @@ final class WriteSequencer {
                 write.closed(),
                 List.copyOf(session.readEmpty),
                 write.action());
-        wakes.proposed(write.wake(), write.action());
+        wakes.proposed(write.wake(), write.action(), state);
         session.lastProposal = new Proposal(
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
         admission.proposed(session.lastProposal, cost);
@@ -180,7 +180,7 @@ final class WriteSequencer {
             reject(from, poll, noQuorum);
         } else {
             // An element has arrived, or the state machine must check or close the earlier sequences [S1].
-            propose(from, poll, session, WriteCost.of(state, poll.action()));
+            propose(from, poll, session, WriteCost.of(state, poll.action()), state);
         }
         while (!session.reading && !session.held.isEmpty()) {
             SessionWrites.Held next = session.held.remove();

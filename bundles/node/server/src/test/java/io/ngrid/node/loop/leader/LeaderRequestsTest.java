@@ -664,12 +664,16 @@ class LeaderRequestsTest {
         script.responses();
 
         offerThreeWithoutSuccess(script, 2, waitForRoom(script).orElseThrow());
-        assertThat(waitForRoom(script)).isEmpty();
-        script.advance(WakeScheduler.PAUSE_NANOS - 1);
+        script.send(new Request.Interest("q", true, 2));
+        script.advance(WakeScheduler.PAUSE_NANOS + 3 * WakeScheduler.PAUSE_NANOS_PER_BYTE - 1);
         assertThat(script.responses()).isEmpty();
         script.advance(1);
-        offerThreeWithoutSuccess(script, 3, wake(script).orElseThrow()); // because another offer may need less
-        assertThat(waitForRoom(script)).isEmpty();
+        offerThreeWithoutSuccess(script, 3, wake(script).orElseThrow()); // because the other offer may need less
+        script.send(new Request.Interest("q", true, 2));
+        script.advance(100 * WakeScheduler.PAUSE_NANOS);
+        assertThat(wake(script))
+                .as("each has failed, and the queue is unchanged")
+                .isEmpty();
 
         script.write(4, poll());
         script.commit();

@@ -1,0 +1,75 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.Names;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.Publications;
+import io.ngrid.node.state.RoomDemand;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.gateway.StepResult;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Explains the result of a gateway's step: which queue was full, and whether waiting for it can help. */
+final class StepResults {
+    private StepResults() {}
+
+    static StepResult of(
+            CompositeAction.Atomically step, GridClient.WriteResult response, @Nullable GridState applied) {
+        GridState state = Objects.requireNonNullElse(applied, GridState.EMPTY);
+        String subscription = Publications.fullSubscription(response.result());
+        if (subscription != null) {
+            QueueState queue = state.queue(subscription);
+            String topic = queue == null ? null : queue.settings().deliveries().topic();
+            String reason = ((Result.Failed) response.result()).message();
+            return unlessTooLarge(
+                    step,
+                    state,
+                    new StepResult.Full(subscription, topic == null ? subscription : Names.ofTopic(topic), 0, reason));
+        }
+        Result.Step result = Failures.expect(Result.Step.class, response);
+        return switch (result.verdict()) {
+            case DONE -> new StepResult.Committed();
+            case FULL -> {
+                String queue = ((QueueAction.Adding) step.steps().get(result.position())).queue();
+                yield unlessTooLarge(
+                        step,
+                        state,
+                        new StepResult.Full(queue, queue, result.position(), "queue " + queue + " is full"));
+            }
+            case STALE ->
+                throw Failures.staleDelivery(((DeliveryAction.Ack) step.steps().get(result.position())).delivery());
+            case CHANGED, DUPLICATE, LOCK_LOST ->
+                throw new IllegalArgumentException("the step has a part that a gateway must not use: " + result);
+        };
+    }
+
+    private static StepResult unlessTooLarge(CompositeAction.Atomically step, GridState state, StepResult.Full full) {
+        QueueState queue = state.queue(full.queue());
+        if (queue == null) {
+            return full;
+        }
+        RoomDemand demand = RoomDemand.of(state, step, full.queue()).simultaneous(queue);
+        Long capacityBytes = queue.settings().deliveries().capacityBytes();
+        if (demand.count() > queue.settings().capacity()) {
+            return neverFits(
+                    full.queue(),
+                    demand.count() + " messages",
+                    "capacity",
+                    queue.settings().capacity());
+        }
+        return capacityBytes != null && demand.bytes() > capacityBytes
+                ? neverFits(full.queue(), demand.bytes() + " bytes", "capacity.bytes", capacityBytes)
+                : full;
+    }
+
+    private static StepResult neverFits(String queue, String amount, String setting, long limit) {
+        return new StepResult.NeverFits(
+                queue,
+                amount + " can never fit into queue " + queue + ", whose " + setting + " is " + limit
+                        + ". Send less in one message or transaction, or raise that setting.");
+    }
+}

@@ -1,0 +1,139 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.api.OverloadedException;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.GatewayClaims;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Bounds the pending calls of a node, so that no call is queued behind one that waits for it [R7]. Thread-safe.
+ *
+ * <p>Settlements and renewals, receives, and all other calls have separate limits. A call that starts to wait for an
+ * element or for room returns its capacity, so only calls that the leader is about to answer hold any. The element of a
+ * waiting offer belongs to a blocked thread, which would keep it in memory anyway.
+ */
+final class CallAdmission {
+    /** The waiting calls that a queue may have for elements, and again for room, however many the node has. */
+    static final int WAITING_PER_QUEUE = 64;
+
+    private final int maxCalls;
+    private final CallLimiter settling;
+    private final CallLimiter receiving;
+    private final CallLimiter others;
+
+    // Guarded by this. They count the calls that may wait, from their admission to their completion.
+    private final Map<WaitingCalls.Key, Integer> waiting = new HashMap<>();
+    private int allWaiting;
+
+    CallAdmission(int maxCalls, long maxBytes) {
+        this.maxCalls = maxCalls;
+        settling = new CallLimiter(maxCalls, maxBytes / 4);
+        receiving = new CallLimiter(maxCalls, maxBytes / 4);
+        others = new CallLimiter(maxCalls, maxBytes);
+    }
+
+    /**
+     * Admits a call. See {@link CallLimiter#acquire} for the parameters.
+     *
+     * @throws OverloadedException if there is no capacity in time
+     */
+    void admit(PendingCall<?> call, long waitNanos, boolean interruptible) throws InterruptedException {
+        boolean admitted = false;
+        try {
+            if (call instanceof PendingWrite write && write.waits()) {
+                addWaiting(write);
+            }
+            CallLimiter limiter = call instanceof PendingWrite write ? limiter(write) : others;
+            if (!limiter.acquire(call.weight, () -> target(call), waitNanos, interruptible)) {
+                throw new OverloadedException("not executed: too many operations are pending on this node");
+            }
+            call.limiter = limiter;
+            admitted = true;
+        } finally {
+            if (!admitted) {
+                onCompleted(call);
+            }
+        }
+    }
+
+    /** Returns the capacity of a call that starts to wait. Idempotent. */
+    void onWaiting(PendingCall<?> call) {
+        CallLimiter limiter = call.limiter;
+        if (limiter != null) {
+            limiter.release(call.weight);
+            call.limiter = null;
+        }
+    }
+
+    /** Returns all that a call holds. Idempotent. */
+    void onCompleted(PendingCall<?> call) {
+        onWaiting(call);
+        if (call instanceof PendingWrite write && write.countedAs != null) {
+            removeWaiting(write);
+        }
+    }
+
+    private synchronized void addWaiting(PendingWrite call) {
+        WaitingCalls.Key key = WaitingCalls.key(call);
+        int own = waiting.getOrDefault(key, 0);
+        if (allWaiting >= maxCalls && own >= WAITING_PER_QUEUE) {
+            throw new OverloadedException("not executed: " + allWaiting + " calls are waiting on this node, " + own
+                    + " of them for queue " + key.queue() + ". Start fewer receives or blocking offers at a time");
+        }
+        waiting.put(key, own + 1);
+        allWaiting++;
+        call.countedAs = key;
+    }
+
+    private synchronized void removeWaiting(PendingWrite call) {
+        waiting.computeIfPresent(call.countedAs, (key, count) -> count == 1 ? null : count - 1);
+        allWaiting--;
+        call.countedAs = null;
+    }
+
+    private CallLimiter limiter(PendingWrite write) {
+        Action action = write.action;
+        if (write.turnOnly || action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll) {
+            return receiving;
+        }
+        boolean settles = action instanceof DeliveryAction.Settling
+                || action instanceof LockAction
+                || action instanceof CatalogAction.RenewTemporary
+                || GatewayClaims.isClaim(action);
+        return settles ? settling : others;
+    }
+
+    private static String target(PendingCall<?> call) {
+        return call instanceof PendingWrite write ? target(write.action) : "";
+    }
+
+    /** Names the queue or map of the actions that can be large. All other calls take one turn together. */
+    private static String target(Action action) {
+        if (action instanceof CompositeAction.Idempotent once) {
+            return target(once.action());
+        } else if (action instanceof CompositeAction.Atomically step) {
+            return firstTarget(step.steps());
+        } else if (action instanceof CompositeAction.OfferEach each) {
+            return firstTarget(each.offers());
+        } else if (action instanceof MapAction write) {
+            return "map " + write.map();
+        }
+        return action instanceof QueueAction.Adding offer ? offer.queue() : "";
+    }
+
+    private static String firstTarget(List<? extends Action> parts) {
+        return parts.stream()
+                .map(CallAdmission::target)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,48 @@
+package io.ngrid.node;
+
+import io.ngrid.node.client.AtomicSteps;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.spi.callback.CallbackExecutor;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Gives each bundle, and the gateways, dedicated callback threads, so that one's blocked callbacks delay no other. */
+final class BundleClients {
+    /** The owner for all gateways. The name of a bundle always ends with its ID. */
+    static final String GATEWAYS = "gateways";
+
+    record Client(GridClient calls, AtomicSteps steps, CallbackExecutor callbacks) {}
+
+    private final Map<String, Client> clients = new ConcurrentHashMap<>();
+    private final EventLoopClient shared;
+    private final CallbackExecutor callbacks;
+    private final long timeoutNanos;
+
+    BundleClients(EventLoopClient shared, CallbackExecutor callbacks, long timeoutNanos) {
+        this.shared = shared;
+        this.callbacks = callbacks;
+        this.timeoutNanos = timeoutNanos;
+        clients.put("", client(shared, callbacks));
+    }
+
+    /** @param bundle empty in plain Java */
+    Client of(String bundle) {
+        return clients.computeIfAbsent(bundle, name -> {
+            CallbackExecutor own = callbacks.child(name);
+            return client(new EventLoopClient(shared, own), own);
+        });
+    }
+
+    private Client client(GridClient calls, CallbackExecutor executor) {
+        return new Client(calls, new AtomicSteps(calls, timeoutNanos), executor);
+    }
+
+    /** Ends the threads of a bundle once its pending callbacks have returned. */
+    void bundleStopped(String bundle) {
+        Client stopped = bundle.isEmpty() ? null : clients.remove(bundle);
+        if (stopped != null) {
+            stopped.callbacks().retire();
+        }
+    }
+}

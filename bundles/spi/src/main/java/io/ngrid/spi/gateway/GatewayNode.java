@@ -1,0 +1,97 @@
+package io.ngrid.spi.gateway;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.DeliveryId;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node as a gateway uses it. Thread-safe.
+ *
+ * <p>Its futures, and those of its queues and maps, complete on threads that no application shares. They fail with the
+ * exceptions of the public API. Lookups read the local replica without blocking, so call {@link #catchUp} first if they
+ * must see every acknowledged change.
+ */
+public interface GatewayNode extends NGridNode {
+    /**
+     * The map in which gateways record the client IDs and subscriptions in use. Consumers cannot attach without it, so
+     * it accepts small entries even if the disk or the memory for maps is full. Exports and online restores omit it.
+     */
+    String CLAIMS = "ngrid.amqp.claims";
+
+    /** The leader's invitation to propose one step to a queue that was full [S5]. It expires if it is not used. */
+    interface Turn {
+        /**
+         * Estimates how many elements fit.
+         *
+         * @return at least 1
+         */
+        long room();
+    }
+
+    /**
+     * Looks up the queue whose dead letters a queue holds.
+     *
+     * @param queue the name of any queue
+     * @return empty unless it is a dead-letter queue
+     */
+    Optional<QueueSettings> origin(String queue);
+
+    /**
+     * Lists the subscriptions of all topics, without visiting other queues.
+     *
+     * @return their settings
+     */
+    List<QueueSettings> subscriptions();
+
+    /**
+     * Looks up a map.
+     *
+     * @param name its name
+     * @return whether it exists
+     */
+    boolean hasMap(String name);
+
+    /**
+     * Executes offers and acknowledgements as one atomic step. It blocks while too many calls are pending [R7].
+     *
+     * @param parts as for {@link #atomicallyAsync}, but without conditions, and with duplicates omitted
+     * @param turn the result of {@link #awaitRoom}, if the step has waited for one
+     * @return the result
+     */
+    CompletableFuture<StepResult> step(List<? extends AtomicPart> parts, @Nullable Turn turn);
+
+    /**
+     * Waits for room in a queue, in the same rotation as blocking offers, and writes nothing to the log [S5].
+     * Cancelling the result ends the wait.
+     *
+     * @param queue see {@link StepResult.Full#queue}
+     * @return the turn
+     */
+    CompletableFuture<Turn> awaitRoom(String queue);
+
+    /**
+     * Waits until an element can follow one of some deliveries [Q41], and writes nothing to the log.
+     *
+     * @param queue the name of their queue
+     * @param held the deliveries
+     * @param stop ends the wait
+     * @return false if no such element had been acknowledged before this call, and none has appeared until {@code stop}
+     */
+    CompletableFuture<Boolean> awaitFollowing(String queue, List<DeliveryId> held, CompletionStage<?> stop);
+
+    /**
+     * Ends deliveries in few log entries. They succeed or fail independently. Returns are executed last, because they
+     * end the later leases of their ordering keys [Q41].
+     *
+     * @param queue the name of their queue
+     * @param settlements at most {@value NGridNode#MAX_PARTS}, for different deliveries of this or an earlier node
+     * @return a result for each settlement, in the same order
+     */
+    CompletableFuture<List<Settlement.Result>> settle(String queue, List<Settlement> settlements);
+}

@@ -1,0 +1,44 @@
+package io.ngrid.spi.gateway;
+
+import io.ngrid.api.Delivery;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one delivery ends.
+ *
+ * @param delivery the delivery, which need not have its content
+ * @param kind what becomes of its element
+ * @param delay how long a returned element waits before it is ready again
+ * @param reason the element's last error, or the reason of its dead letter; may be empty
+ */
+public record Settlement(Delivery<byte[]> delivery, Kind kind, Duration delay, String reason) {
+    /** What becomes of an element. */
+    public enum Kind {
+        /** It is removed. */
+        ACK,
+        /** It becomes a dead letter. One that is a dead letter already is ready again immediately. */
+        REJECT,
+        /** It returns to its queue, and the attempt counts. */
+        FAIL,
+        /** It returns to its queue, and the attempt does not count. */
+        RELEASE;
+
+        /**
+         * Tells returns from removals.
+         *
+         * @return whether the element returns to its queue
+         */
+        public boolean returns() {
+            return this == FAIL || this == RELEASE;
+        }
+    }
+
+    /**
+     * The result of a settlement.
+     *
+     * @param applied whether it has taken effect. If it has not and there is no failure, the lease had ended before
+     * @param failure why the call has failed. It is safe to repeat, even after an unknown outcome
+     */
+    public record Result(boolean applied, @Nullable Throwable failure) {}
+}
