@@ -6,9 +6,9 @@ import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueScan;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -63,15 +63,18 @@ final class BrowsingReader implements Reader {
         return grid.call(node -> Scanner.await(scanner.on(node), 1, WAIT, stop)).thenApply(elements -> Batch.AGAIN);
     }
 
-    private CompletableFuture<Batch> scan(NGridNode node, int page) {
+    private CompletableFuture<Batch> scan(GatewayNode node, int page) {
         QueueScan<byte[]> scan = scanner.on(node);
-        return scan.nextAsync(page, Duration.ZERO).thenApply(elements -> {
-            elements.forEach(element -> scan.skip(element.sequence()));
-            return elements.isEmpty() ? Batch.NOTHING : unseen(elements);
-        });
+        return scan.nextAsync(page, Duration.ZERO)
+                .thenApplyAsync(
+                        elements -> {
+                            elements.forEach(element -> scan.skip(element.sequence()));
+                            return elements.isEmpty() ? Batch.NOTHING : unseen(elements);
+                        },
+                        grid.converters());
     }
 
-    private Batch list(NGridNode node, int page) {
+    private Batch list(GatewayNode node, int page) {
         DistributedQueue<byte[]> queue = feed.queue(node);
         boolean scanSuffices = !queue.admin().isPaused() && !queue.isStrictlyOrdered();
         Batch ready = scanSuffices ? Batch.NOTHING : list(queue, ElementState.READY, page);
@@ -95,7 +98,7 @@ final class BrowsingReader implements Reader {
         List<Batch.Item> items = new ArrayList<>();
         for (QueueElement<byte[]> element : elements) {
             if (markSeen(element.sequence())) {
-                Message message = Messages.fromElement(feed.name(), feed.codec(), element);
+                Message message = Messages.fromElement(feed.name(), feed.codec(), feed.holdsDeadLetters(), element);
                 if (!message.isExpired() && feed.selector().matches(message)) {
                     items.add(new Batch.Item(Batch.Fate.SEND, message, null));
                 }

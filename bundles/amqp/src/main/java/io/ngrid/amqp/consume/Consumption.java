@@ -109,7 +109,7 @@ final class Consumption {
         if (transaction == null) {
             var unused = outcomes.apply(lease, outcome).thenAccept(confirm);
         } else {
-            transaction.add(new TransactionalOutcome(feed, leases, outcomes, lease, outcome, confirm), 0);
+            transaction.add(new TransactionalOutcome(feed, leases, outcomes, lease, outcome, confirm), null);
         }
         dispatcher.onDecision(transaction != null);
         if (transaction != null && lease.stale && lease.group != null) {

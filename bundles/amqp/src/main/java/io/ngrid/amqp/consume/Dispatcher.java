@@ -74,7 +74,7 @@ final class Dispatcher {
         this.paused = paused;
         this.keepsCredit = keepsCredit;
         this.outbox = new Outbox(client, link, settler);
-        this.following = new Following(client, this::wake);
+        this.following = new Following(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
     }
 
     /** Reacts to a change of the link's credit or the session's window. */
@@ -193,10 +193,9 @@ final class Dispatcher {
     private CompletableFuture<?> follow() {
         long interruptions = leases.interruptions();
         following.clear();
-        return handle(reader.follow(leases.lastOfGroups(), wanted()), batch -> {
-            following.answered(!batch.exhausted());
-            return take(batch, interruptions != leases.interruptions());
-        });
+        return handle(
+                reader.follow(leases.lastOfGroups(), wanted()),
+                batch -> take(batch, interruptions != leases.interruptions()));
     }
 
     private CompletableFuture<?> handle(CompletableFuture<Batch> read, Function<Batch, CompletableFuture<?>> then) {
@@ -305,7 +304,7 @@ final class Dispatcher {
     CompletableFuture<?> close() {
         closed = true;
         stop.complete(null);
-        following.reset();
+        following.cancel();
         cancelDrainTimeout();
         outbox.close();
         return reading.handle((ignored, failure) -> true);

@@ -2,9 +2,9 @@ package io.ngrid.amqp.consume;
 
 import io.ngrid.amqp.link.Client;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,31 +15,45 @@ import org.jspecify.annotations.Nullable;
  * earlier one fails. A client gets more of a group if it uses transactions, drains its link, or stops acknowledging.
  */
 final class Following {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+    /** After this time without a decision, a client is assumed to acknowledge several messages together. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Client client;
+    private final Supplier<CompletableFuture<?>> awaitFollower;
     private final Runnable onDue;
-    private Duration pause = FIRST_PAUSE;
     private @Nullable Future<?> timer;
+    private @Nullable CompletableFuture<?> watch;
     private boolean due;
     private boolean transacted;
 
-    Following(Client client, Runnable onDue) {
+    /** @param awaitFollower waits until a message can follow those that the consumer holds at the time of the call */
+    Following(Client client, Supplier<CompletableFuture<?>> awaitFollower, Runnable onDue) {
         this.client = client;
+        this.awaitFollower = awaitFollower;
         this.onDue = onDue;
     }
 
     /** Returns whether to ask now, and otherwise arranges to be asked again. */
     boolean isDue() {
-        if (!due && timer == null) {
-            timer = client.loop().schedule(pause, () -> {
-                timer = null;
-                due = true;
-                onDue.run();
-            });
+        if (!due && timer == null && watch == null) {
+            timer = client.loop().schedule(PAUSE, this::watch);
         }
         return due;
+    }
+
+    private void watch() {
+        cancel();
+        CompletableFuture<?> started = awaitFollower.get();
+        watch = started;
+        var unused = started.whenCompleteAsync(
+                (found, failure) -> {
+                    if (started.equals(watch)) {
+                        watch = null;
+                        due = true;
+                        onDue.run();
+                    }
+                },
+                client.loop());
     }
 
     /** Notes that the client has decided on a message. */
@@ -47,7 +61,7 @@ final class Following {
         due = inTransaction && (due || !transacted);
         transacted = inTransaction;
         if (!inTransaction) {
-            reset();
+            cancel();
         }
     }
 
@@ -59,6 +73,9 @@ final class Following {
     /** Notes that messages were read. */
     void found(boolean draining) {
         due = due || transacted || draining;
+        if (watch != null) {
+            watch(); // for the new groups too
+        }
     }
 
     /** Notes that the consumer asks now, or has nothing to ask for. */
@@ -67,17 +84,11 @@ final class Following {
         cancel();
     }
 
-    /** Each question is written to the log, so they become rarer while nothing follows. */
-    void answered(boolean found) {
-        pause = found ? FIRST_PAUSE : Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
-    }
-
-    void reset() {
-        pause = FIRST_PAUSE;
-        cancel();
-    }
-
-    private void cancel() {
+    void cancel() {
+        if (watch != null) {
+            watch.cancel(false);
+            watch = null;
+        }
         if (timer != null) {
             timer.cancel(false);
             timer = null;

@@ -4,6 +4,7 @@ import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import java.time.Duration;
@@ -133,6 +134,13 @@ final class Leases {
             last.add(group.lastEntry().getValue().delivery);
         }
         return last;
+    }
+
+    List<DeliveryId> lastOfAllGroups() {
+        return groups.entrySet().stream()
+                .filter(group -> !unfollowed.contains(group.getKey()))
+                .map(group -> group.getValue().lastEntry().getValue().delivery.id())
+                .toList();
     }
 
     List<Lease> withClient() {

@@ -5,9 +5,10 @@ import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.Delivery;
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.DeliveryId;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueScan;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,9 @@ final class LeasingReader implements Reader {
             int allowed = isStrict(node) ? 1 : count;
             return chooses
                     ? choose(node, allowed, waits, stop)
-                    : feed.queue(node).receiveAsync(allowed, WAIT, lease, stop).thenApply(this::batch);
+                    : feed.queue(node)
+                            .receiveAsync(allowed, WAIT, lease, stop)
+                            .thenApplyAsync(this::batch, grid.converters());
         });
         return read.thenCompose(batch -> {
             limit = nextLimit(batch, count, limit);
@@ -67,11 +70,21 @@ final class LeasingReader implements Reader {
     }
 
     @Override
+    public CompletableFuture<?> awaitFollower(List<DeliveryId> held) {
+        return grid.call(node -> node.awaitFollowing(feed.name(), held, new CompletableFuture<>()));
+    }
+
+    @Override
     public CompletableFuture<Batch> follow(List<Delivery<byte[]>> held, int max) {
         int count = Math.min(max, followLimit);
-        return grid.call(node -> feed.queue(node)
-                        .receiveFollowingAsync(held, count, lease)
-                        .thenApply(this::batch))
+        List<DeliveryId> ids = held.stream().map(Delivery::id).toList();
+        // A receive that finds nothing would still be written to the log.
+        return grid.call(node -> node.awaitFollowing(feed.name(), ids, CompletableFuture.completedFuture(null))
+                        .thenCompose(found -> found
+                                ? feed.queue(node)
+                                        .receiveFollowingAsync(held, count, lease)
+                                        .thenApplyAsync(this::batch, grid.converters())
+                                : CompletableFuture.completedFuture(Batch.NOTHING)))
                 .thenCompose(batch -> {
                     followLimit = batch.exhausted() ? followLimit : nextLimit(batch, count, followLimit);
                     return verified(batch);
@@ -79,7 +92,7 @@ final class LeasingReader implements Reader {
     }
 
     /** One receive can lease several elements of a strict queue, and the client would process them even if the first fails. */
-    private boolean isStrict(NGridNode node) {
+    private boolean isStrict(GatewayNode node) {
         return node.queueSettings(feed.name())
                 .filter(queue -> Boolean.TRUE.equals(queue.deliveries().strict()))
                 .isPresent();
@@ -97,20 +110,25 @@ final class LeasingReader implements Reader {
         return Math.min(doubled, Math.max(1, READ_BYTES / (largest + 1)));
     }
 
-    private CompletableFuture<Batch> choose(NGridNode node, int count, boolean waits, CompletableFuture<?> stop) {
+    private CompletableFuture<Batch> choose(GatewayNode node, int count, boolean waits, CompletableFuture<?> stop) {
         QueueScan<byte[]> scan = scanner.on(node);
         int page = count + lookahead;
         return (waits ? Scanner.await(scan, page, WAIT, stop) : scan.nextAsync(page, Duration.ZERO))
-                .thenCompose(elements -> {
-                    List<Long> chosen = matches(scan, elements, count);
-                    if (chosen.isEmpty()) {
-                        return CompletableFuture.completedFuture(elements.isEmpty() ? Batch.NOTHING : Batch.AGAIN);
-                    }
-                    // Another consumer may have been faster, which says nothing about the other elements.
-                    return feed.queue(node)
-                            .receiveChosenAsync(chosen, lease)
-                            .thenApply(deliveries -> deliveries.isEmpty() ? Batch.AGAIN : batch(deliveries));
-                });
+                .thenComposeAsync(
+                        elements -> {
+                            List<Long> chosen = matches(scan, elements, count);
+                            if (chosen.isEmpty()) {
+                                return CompletableFuture.completedFuture(
+                                        elements.isEmpty() ? Batch.NOTHING : Batch.AGAIN);
+                            }
+                            // Another consumer may have been faster, which says nothing about the other elements.
+                            return feed.queue(node)
+                                    .receiveChosenAsync(chosen, lease)
+                                    .thenApplyAsync(
+                                            deliveries -> deliveries.isEmpty() ? Batch.AGAIN : batch(deliveries),
+                                            grid.converters());
+                        },
+                        grid.converters());
     }
 
     private List<Long> matches(QueueScan<byte[]> scan, List<QueueElement<byte[]>> elements, int count) {
@@ -132,13 +150,15 @@ final class LeasingReader implements Reader {
         return !exclusions.contains(element.sequence())
                 && (feed.selector().isAll()
                         || feed.discardsUnmatched()
-                        || feed.selector().matches(Messages.fromElement(feed.name(), feed.codec(), element)));
+                        || feed.selector()
+                                .matches(Messages.fromElement(
+                                        feed.name(), feed.codec(), feed.holdsDeadLetters(), element)));
     }
 
     private Batch batch(List<Delivery<byte[]>> deliveries) {
         List<Batch.Item> items = new ArrayList<>(deliveries.size());
         for (Delivery<byte[]> delivery : deliveries) {
-            Message message = Messages.fromElement(feed.name(), feed.codec(), delivery);
+            Message message = Messages.fromElement(feed.name(), feed.codec(), feed.holdsDeadLetters(), delivery);
             items.add(new Batch.Item(fate(delivery, message), message, delivery));
         }
         return new Batch(items, items.isEmpty());

@@ -3,9 +3,9 @@ package io.ngrid.amqp.consume;
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.End;
+import io.ngrid.spi.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -25,7 +25,6 @@ final class Outcomes {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     private static final String ROLLED_BACK = "its AMQP client rolled the transaction back";
-    private static final int MAX_DOUBLINGS = 30;
 
     private final Client client;
     private final Feed feed;
@@ -149,8 +148,8 @@ final class Outcomes {
         if (attempt <= 1) {
             return Duration.ZERO;
         }
-        Duration doubled = client.config().redeliveryDelay().multipliedBy(1L << Math.min(attempt - 2, MAX_DOUBLINGS));
-        return Collections.min(List.of(doubled, client.config().redeliveryDelayMax()));
+        return Backoff.doubled(
+                client.config().redeliveryDelay(), attempt - 2, client.config().redeliveryDelayMax());
     }
 
     private static String detail(@Nullable ErrorCondition error) {

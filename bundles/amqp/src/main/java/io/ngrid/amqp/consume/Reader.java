@@ -1,6 +1,7 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,6 +13,11 @@ interface Reader {
      * @param stop ends the wait for the first message. If it is done already, the call does not wait
      */
     CompletableFuture<Batch> read(int max, CompletableFuture<?> stop);
+
+    /** Waits until {@link #follow} may find a message. It can run beside another call, and be cancelled. */
+    default CompletableFuture<?> awaitFollower(List<DeliveryId> held) {
+        return new CompletableFuture<>();
+    }
 
     /** Reads the messages that follow some deliveries in their groups, without waiting. */
     default CompletableFuture<Batch> follow(List<Delivery<byte[]>> held, int max) {

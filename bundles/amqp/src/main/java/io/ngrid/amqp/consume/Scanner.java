@@ -1,9 +1,9 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.amqp.destination.Feed;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueScan;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /** The scan of one link, which begins anew on each node. It serves one call at a time. */
 final class Scanner {
     private final Feed feed;
-    private volatile @Nullable NGridNode node;
+    private volatile @Nullable GatewayNode node;
     private volatile @Nullable QueueScan<byte[]> scan;
 
     Scanner(Feed feed) {
         this.feed = feed;
     }
 
-    QueueScan<byte[]> on(NGridNode current) {
+    QueueScan<byte[]> on(GatewayNode current) {
         QueueScan<byte[]> existing = scan;
         if (existing == null || !current.equals(node)) {
             existing = feed.queue(current).admin().scan();

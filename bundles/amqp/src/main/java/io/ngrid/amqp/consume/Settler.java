@@ -3,25 +3,19 @@ package io.ngrid.amqp.consume;
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
-import io.ngrid.api.Delivery;
-import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
-import io.ngrid.api.QueueSettings;
-import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.spi.gateway.Settlement;
+import io.ngrid.spi.gateway.Settlement.Kind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,40 +36,29 @@ final class Settler {
         UNKNOWN
     }
 
-    /** In the order in which a batch applies them. A return would make the later messages of its group stale. */
-    private enum Action {
-        ACK,
-        REJECT,
-        FAIL,
-        RELEASE
-    }
-
     private static final class Decision {
         final Lease lease;
-        final Action action;
-        final Duration delay;
-        final String reason;
+        final Settlement settlement;
         final CompletableFuture<Result> future = new CompletableFuture<>();
-        volatile @Nullable Result result;
-        volatile boolean uncertain;
 
-        Decision(Lease lease, Action action, Duration delay, String reason) {
+        @Nullable
+        Result result;
+
+        boolean uncertain;
+
+        Decision(Lease lease, Settlement settlement) {
             this.lease = lease;
-            this.action = action;
-            this.delay = delay;
-            this.reason = reason;
+            this.settlement = settlement;
         }
 
-        /** Records the end of a call, and passes on a failure after which the call must be repeated. */
-        void ended(@Nullable Throwable failure) {
-            Throwable cause = failure == null ? null : Grid.cause(failure);
-            if (cause == null) {
+        /** Records the end of a call. After a failure, there is no result yet. */
+        void ended(Settlement.Result call) {
+            if (call.failure() != null) {
+                uncertain |= !(call.failure() instanceof NotExecutedException);
+            } else if (call.applied() || settlement.kind().returns()) { // the end of its lease returns an element too
                 result = Result.APPLIED;
-            } else if (cause instanceof StaleDeliveryException) {
-                result = uncertain ? Result.UNKNOWN : Result.STALE;
             } else {
-                uncertain = uncertain || !(cause instanceof NotExecutedException);
-                throw new CompletionException(cause);
+                result = uncertain ? Result.UNKNOWN : Result.STALE;
             }
         }
     }
@@ -99,21 +82,24 @@ final class Settler {
     }
 
     CompletableFuture<Result> ack(Lease lease) {
-        return lease.stale ? discardStale(lease) : add(lease, Action.ACK, Duration.ZERO, "");
+        return lease.stale ? discardStale(lease) : add(lease, Kind.ACK, Duration.ZERO, "");
     }
 
     /** Makes an element a dead letter. One that is a dead letter already stays, for other consumers. */
     CompletableFuture<Result> reject(Lease lease, String reason) {
-        return lease.stale ? discardStale(lease) : add(lease, Action.REJECT, Duration.ZERO, reason);
+        if (feed.holdsDeadLetters() && !lease.stale) {
+            exclusions.add(lease.delivery.sequence());
+        }
+        return lease.stale ? discardStale(lease) : add(lease, Kind.REJECT, Duration.ZERO, reason);
     }
 
-    /** Returns an element and counts its attempt. Elements that fail together get the longest of their delays. */
+    /** Returns an element and counts its attempt.  */
     CompletableFuture<Result> fail(Lease lease, Duration delay, String reason) {
-        return giveBack(lease, Action.FAIL, delay, reason);
+        return giveBack(lease, Kind.FAIL, delay, reason);
     }
 
     CompletableFuture<Result> release(Lease lease) {
-        return giveBack(lease, Action.RELEASE, Duration.ZERO, "");
+        return giveBack(lease, Kind.RELEASE, Duration.ZERO, "");
     }
 
     /** Returns a future that completes when all decisions so far have been applied. */
@@ -130,16 +116,18 @@ final class Settler {
         return release(lease).thenApply(result -> Result.STALE);
     }
 
-    private CompletableFuture<Result> giveBack(Lease lease, Action action, Duration delay, String reason) {
+    private CompletableFuture<Result> giveBack(Lease lease, Kind kind, Duration delay, String reason) {
         leases.returning(lease);
-        CompletableFuture<Result> result = add(lease, action, delay, reason);
+        CompletableFuture<Result> result = add(lease, kind, delay, reason);
         latestReturn = result;
         return result;
     }
 
-    private CompletableFuture<Result> add(Lease lease, Action action, Duration delay, String reason) {
-        Decision decision =
-                new Decision(lease, action, delay, reason.isEmpty() ? "" : reason + " [" + leases.holder() + "]");
+    private CompletableFuture<Result> add(Lease lease, Kind kind, Duration delay, String reason) {
+        Decision decision = new Decision(
+                lease,
+                new Settlement(
+                        lease.delivery, kind, delay, reason.isEmpty() ? "" : reason + " [" + leases.holder() + "]"));
         waiting.add(decision);
         latest = decision.future;
         if (!busy) {
@@ -161,20 +149,29 @@ final class Settler {
     }
 
     private void attempt(List<Decision> batch, long deadline) {
-        CompletableFuture<?> calls = CompletableFuture.completedFuture(null);
-        for (Action action : Action.values()) {
-            List<Decision> chosen = batch.stream()
-                    .filter(decision -> decision.action == action && decision.result == null)
-                    .toList();
-            if (!chosen.isEmpty()) {
-                calls = calls.thenCompose(ignored -> apply(action, chosen));
-            }
+        List<Decision> open =
+                batch.stream().filter(decision -> decision.result == null).toList();
+        List<Settlement> settlements =
+                open.stream().map(decision -> decision.settlement).toList();
+        var unused = grid.call(node -> node.settle(feed.name(), settlements))
+                .whenCompleteAsync(
+                        (results, failure) ->
+                                attempted(batch, deadline, failure == null ? record(open, results) : failure),
+                        client.loop());
+    }
+
+    /** Returns one of the failures, if any. */
+    private static @Nullable Throwable record(List<Decision> decisions, List<Settlement.Result> results) {
+        Throwable failure = null;
+        for (int i = 0; i < decisions.size(); i++) {
+            decisions.get(i).ended(results.get(i));
+            failure = failure != null ? failure : results.get(i).failure();
         }
-        var unused = calls.whenCompleteAsync((ignored, failure) -> attempted(batch, deadline, failure), client.loop());
+        return failure;
     }
 
     private void attempted(List<Decision> batch, long deadline, @Nullable Throwable failure) {
-        if (failure != null && isPassing(Grid.cause(failure)) && deadline - System.nanoTime() > 0) {
+        if (failure != null && isTemporary(Grid.cause(failure)) && deadline - System.nanoTime() > 0) {
             var unused = client.loop().schedule(RETRY, () -> attempt(batch, deadline));
             return;
         }
@@ -191,65 +188,10 @@ final class Settler {
         next();
     }
 
-    /** The grid reports a closed node only when the server has stopped. */
-    private static boolean isPassing(Throwable failure) {
-        return failure instanceof OutcomeUnknownException
-                || (failure instanceof NotExecutedException && !(failure instanceof NodeClosedException));
-    }
-
-    private CompletableFuture<?> apply(Action action, List<Decision> decisions) {
-        return switch (action) {
-            case ACK -> grid.call(node -> ack(feed.queue(node), decisions));
-            case REJECT -> grid.blocking(node -> reject(node, decisions));
-            case FAIL, RELEASE ->
-                grid.call(node -> giveBack(feed.queue(node), action, decisions))
-                        .thenRun(() -> decisions.forEach(decision -> decision.ended(null)));
-        };
-    }
-
-    private static CompletableFuture<Void> ack(DistributedQueue<byte[]> queue, List<Decision> decisions) {
-        return CompletableFuture.allOf(decisions.stream()
-                .filter(decision -> decision.result == null)
-                .map(decision -> queue.resume(decision.lease.delivery)
-                        .ackAsync()
-                        .handle((ignored, failure) -> {
-                            decision.ended(failure);
-                            return true;
-                        }))
-                .toArray(CompletableFuture<?>[]::new));
-    }
-
-    private boolean reject(NGridNode node, List<Decision> decisions) {
-        boolean returnsAtOnce = node.queues().stream().anyMatch(this::hasFeedAsDeadLetters);
-        for (Decision decision : decisions) {
-            if (decision.result != null) {
-                continue;
-            }
-            if (returnsAtOnce) {
-                exclusions.add(decision.lease.delivery.sequence());
-            }
-            try {
-                feed.queue(node).resume(decision.lease.delivery).reject(decision.reason);
-                decision.ended(null);
-            } catch (NGridException e) {
-                decision.ended(e);
-            }
-        }
-        return true;
-    }
-
-    private boolean hasFeedAsDeadLetters(QueueSettings queue) {
-        return feed.name().equals(Objects.requireNonNullElse(queue.deliveries().deadLetters(), queue.name() + ".dlq"));
-    }
-
-    private static CompletableFuture<List<Delivery<byte[]>>> giveBack(
-            DistributedQueue<byte[]> queue, Action action, List<Decision> decisions) {
-        List<Delivery<byte[]>> deliveries =
-                decisions.stream().map(decision -> decision.lease.delivery).toList();
-        if (action == Action.RELEASE) {
-            return queue.releaseAllAsync(deliveries);
-        }
-        Decision longest = Collections.max(decisions, Comparator.comparing(decision -> decision.delay));
-        return queue.nackAllAsync(deliveries, longest.delay, longest.reason);
+    /** A closed node is replaced by the next one, unless the server is stopping. */
+    private boolean isTemporary(Throwable failure) {
+        return failure instanceof NodeClosedException
+                ? !client.isServerClosing()
+                : failure instanceof OutcomeUnknownException || failure instanceof NotExecutedException;
     }
 }

@@ -4,7 +4,7 @@ import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.transaction.Work;
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
@@ -33,7 +33,7 @@ record TransactionalOutcome(
     }
 
     @Override
-    public @Nullable AtomicPart part(NGridNode node) {
+    public @Nullable AtomicPart part(GatewayNode node) {
         return outcome instanceof Accepted
                 ? feed.queue(node).resume(lease.delivery).acking()
                 : null;

@@ -7,9 +7,9 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeaderFilter;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.List;
 import java.util.Optional;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -25,7 +25,7 @@ final class Catalog {
     private Catalog() {}
 
     /** Waits until this node knows every acknowledged change, and refuses a cluster that cannot serve AMQP clients yet. */
-    static void catchUp(NGridNode node) {
+    static void catchUp(GatewayNode node) {
         node.catchUp();
         if (node.featureLevel() < FEATURE_LEVEL) {
             throw new Refusal(
@@ -36,13 +36,13 @@ final class Catalog {
     }
 
     /** Returns the current settings of a queue or topic that has existed. Blocks. */
-    static QueueSettings require(NGridNode node, String name) {
+    static QueueSettings require(GatewayNode node, String name) {
         catchUp(node);
         return node.queueSettings(name).orElseThrow(() -> Refusals.gone(name));
     }
 
     /** Creates a queue or topic, unless it has been deleted. Returns the settings that have won if others create it too. Blocks. */
-    static QueueSettings create(NGridNode node, String name) {
+    static QueueSettings create(GatewayNode node, String name) {
         try {
             var unused = open(node, QueueSettings.of(name, Messages.AMQP)).sizeAsLong();
         } catch (ConfigurationException e) {
@@ -54,12 +54,12 @@ final class Catalog {
     }
 
     /** A handle adds the settings that its queue lacks, so it must not name any that an operator can remove. */
-    static DistributedQueue<byte[]> open(NGridNode node, QueueSettings queue) {
+    static DistributedQueue<byte[]> open(GatewayNode node, QueueSettings queue) {
         return node.queue(queue.withClasses(List.of()).with(DeliverySettings.UNSET), Codecs.bytes());
     }
 
     /** Returns the subscriptions of a topic that this node knows. */
-    static List<QueueSettings> subscriptions(NGridNode node, String topic) {
+    static List<QueueSettings> subscriptions(GatewayNode node, String topic) {
         return node.topic(topic, Codecs.bytes()).subscriptions();
     }
 
@@ -68,31 +68,11 @@ final class Catalog {
         return Optional.ofNullable(queue.deliveries().filter()).flatMap(HeaderFilter::selector);
     }
 
-    /** Returns the queue whose dead letters a queue holds. */
-    static Optional<QueueSettings> origin(NGridNode node, String name) {
-        return node.queues().stream()
-                .filter(queue -> holdsDeadLetters(name, queue))
-                .findFirst();
-    }
-
     /** Returns the queue for which a name is the default name of the dead-letter queue. */
     static Optional<String> impliedOrigin(String name) {
         return Optional.of(name)
                 .filter(letters -> !Names.isTopic(letters) && letters.endsWith(DEAD_LETTERS))
                 .map(letters -> letters.substring(0, letters.length() - DEAD_LETTERS.length()))
                 .filter(origin -> !origin.isEmpty());
-    }
-
-    private static boolean holdsDeadLetters(String name, QueueSettings of) {
-        String configured = of.deliveries().deadLetters();
-        if (configured != null || !name.endsWith(DEAD_LETTERS)) {
-            return name.equals(configured);
-        }
-        String origin = of.name();
-        if (origin.length() + DEAD_LETTERS.length() <= Names.MAX_NAME) {
-            return name.equals(origin + DEAD_LETTERS);
-        }
-        String end = "-" + Integer.toHexString(origin.hashCode()) + DEAD_LETTERS;
-        return name.equals(origin.substring(0, Names.MAX_NAME - end.length()) + end);
     }
 }

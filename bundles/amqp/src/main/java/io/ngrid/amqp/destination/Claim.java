@@ -2,7 +2,8 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.Backoff;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -66,21 +67,20 @@ final class Claim {
      * @param prepare run by the first holder while no other can join; it may be repeated, and returns the name of the shared queue
      * @return the name of the shared queue
      */
-    CompletableFuture<String> acquire(Holdings steps, Function<NGridNode, String> prepare, Supplier<Refusal> inUse) {
-        return acquire(steps, prepare, inUse, MIN_PAUSE);
+    CompletableFuture<String> acquire(Holdings steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
+        return acquire(steps, prepare, inUse, new Backoff(MIN_PAUSE, MAX_PAUSE));
     }
 
     private CompletableFuture<String> acquire(
-            Holdings steps, Function<NGridNode, String> prepare, Supplier<Refusal> inUse, Duration pause) {
-        Duration doubled = pause.multipliedBy(2);
-        Duration next = doubled.compareTo(MAX_PAUSE) < 0 ? doubled : MAX_PAUSE;
+            Holdings steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse, Backoff pauses) {
         return steps.step(node -> attempt(node, prepare, inUse))
                 .thenCompose(result -> result.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> grid.after(pause).thenCompose(due -> acquire(steps, prepare, inUse, next))));
+                        .orElseGet(() -> grid.after(Duration.ofNanos(pauses.nextNanos()))
+                                .thenCompose(due -> acquire(steps, prepare, inUse, pauses))));
     }
 
     private synchronized Optional<String> attempt(
-            NGridNode node, Function<NGridNode, String> prepare, Supplier<Refusal> inUse) {
+            GatewayNode node, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
         Catalog.catchUp(node);
         ClaimTable table = claims.table(node);
         table.create();
@@ -162,7 +162,7 @@ final class Claim {
         }
     }
 
-    private synchronized boolean restore(NGridNode node) {
+    private synchronized boolean restore(GatewayNode node) {
         ClaimTable table = claims.table(node);
         return released || table.read(key).holders().tokens().contains(token) || join(table);
     }
@@ -181,7 +181,7 @@ final class Claim {
         return grid.idempotent(this::leave).whenComplete((last, failure) -> claims.forget(token));
     }
 
-    private synchronized boolean leave(NGridNode node) {
+    private synchronized boolean leave(GatewayNode node) {
         ClaimTable table = claims.table(node);
         table.create();
         while (true) {

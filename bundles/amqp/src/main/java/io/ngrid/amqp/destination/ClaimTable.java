@@ -5,8 +5,8 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Versioned;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,8 +21,7 @@ import java.util.stream.Collectors;
  * A crash, backup or restore therefore leaves nothing that lasts. All methods block, except {@link #exists} and {@link #local}.
  */
 final class ClaimTable {
-    /** Exports and online restores know this name, and leave the map out. */
-    static final String NAME = Catalog.INTERNAL + "claims";
+    static final String NAME = GatewayNode.CLAIMS;
 
     /** How long the claims of a dead server last. It is well below the 15 s for which Qpid JMS waits for a connection. */
     static final Duration LEASE = Duration.ofSeconds(8);
@@ -38,13 +37,13 @@ final class ClaimTable {
      */
     record Entry(String key, Holders holders, Map<String, Long> heartbeats, List<AtomicPart> conditions) {}
 
-    private final NGridNode node;
+    private final GatewayNode node;
     private final DistributedMap<String, String> map;
     private final String server;
     private final Predicate<String> isHeld;
 
     /** @param isHeld whether this server still holds one of its tokens */
-    ClaimTable(NGridNode node, String server, Predicate<String> isHeld) {
+    ClaimTable(GatewayNode node, String server, Predicate<String> isHeld) {
         this.node = node;
         this.map = node.map(NAME, Codecs.string(), Codecs.string());
         this.server = server;
@@ -52,7 +51,7 @@ final class ClaimTable {
     }
 
     boolean exists() {
-        return node.maps().stream().anyMatch(settings -> settings.name().equals(NAME));
+        return node.hasMap(NAME);
     }
 
     /** Creates the map, even if an operator has deleted it. */

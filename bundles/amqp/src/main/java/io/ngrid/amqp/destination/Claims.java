@@ -1,14 +1,13 @@
 package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
-import io.ngrid.amqp.grid.Threads;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.Digests;
+import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,20 +18,20 @@ import org.slf4j.LoggerFactory;
  */
 final class Claims implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
-    private static final long BEAT_MILLIS = ClaimTable.LEASE.toMillis() / 4;
+    private static final long BEAT_NANOS = ClaimTable.LEASE.toNanos() / 4;
 
     private final Grid grid;
-    private final String server = Digest.of(UUID.randomUUID().toString());
+    private final String server = Digests.shortHex(UUID.randomUUID().toString());
     private final AtomicLong numbers = new AtomicLong();
     private final Map<String, Claim> held = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Threads.timer("heartbeat");
+    private final TaskTimer timer = new TaskTimer("ngrid-amqp-heartbeat");
 
     Claims(Grid grid) {
         this.grid = grid;
     }
 
     void start() {
-        var unused = timer.scheduleWithFixedDelay(this::beat, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+        timer.repeat(BEAT_NANOS, this::beat);
     }
 
     /**
@@ -55,14 +54,14 @@ final class Claims implements AutoCloseable {
         return held.containsKey(token);
     }
 
-    ClaimTable table(NGridNode node) {
+    ClaimTable table(GatewayNode node) {
         return new ClaimTable(node, server, this::isHeld);
     }
 
     private void beat() {
         try {
-            NGridNode node = grid.node();
-            if (node != null && node.canServe() && held.values().stream().anyMatch(Claim::isAcquired)) {
+            GatewayNode node = grid.serving();
+            if (node != null && held.values().stream().anyMatch(Claim::isAcquired)) {
                 ClaimTable table = table(node);
                 table.create();
                 table.beat();
@@ -75,9 +74,9 @@ final class Claims implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.stop(timer);
-        NGridNode node = grid.node();
-        if (node != null && node.canServe() && !held.isEmpty()) {
+        timer.close();
+        GatewayNode node = grid.serving();
+        if (node != null && !held.isEmpty()) {
             try {
                 ClaimTable table = table(node);
                 if (table.exists()) {

@@ -4,8 +4,9 @@ import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.Digests;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +81,7 @@ public final class Destinations {
                 ConnectionError.CONNECTION_FORCED,
                 subject + " was given to another connection while this node was cut off from the cluster.");
         Claim claim = directory.claims.create(
-                "client " + (clientId.length() > MAX_READABLE_ID ? "#" + Digest.of(clientId) : "=" + clientId),
+                "client " + (clientId.length() > MAX_READABLE_ID ? "#" + Digests.shortHex(clientId) : "=" + clientId),
                 Holders.EXCLUSIVE,
                 () -> client.loop().execute(() -> client.abort(taken)));
         connection.add(end -> claim.release());
@@ -237,7 +238,7 @@ public final class Destinations {
                 : CompletableFuture.completedFuture(Address.of(address, Termini.kind(capabilities)));
     }
 
-    private Target resolve(NGridNode node, Address address) {
+    private Target resolve(GatewayNode node, Address address) {
         return new ResolvedTarget(directory, client, address.text(), resolver.resolve(node, address, Permission.SEND));
     }
 

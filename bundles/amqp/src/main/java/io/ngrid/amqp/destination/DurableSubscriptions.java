@@ -6,11 +6,11 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.HeaderFilter;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,9 +32,9 @@ final class DurableSubscriptions {
     }
 
     /** Returns the queue of an existing subscription. */
-    QueueSettings find(NGridNode node, SubscriptionId id) {
+    QueueSettings find(GatewayNode node, SubscriptionId id) {
         Catalog.catchUp(node);
-        QueueSettings queue = id.among(node.queues()).stream()
+        QueueSettings queue = id.among(node.subscriptions()).stream()
                 .findFirst()
                 .orElseThrow(
                         () -> new Refusal(AmqpError.NOT_FOUND, "No AMQP client has created the durable " + id + "."));
@@ -46,16 +46,16 @@ final class DurableSubscriptions {
      * Makes the subscription exist with this topic and selector, and returns the name of its queue. One with another topic or selector is
      * deleted first, so that a crash never leaves two.
      */
-    String subscribe(NGridNode node, SubscriptionId id, String qualifiedTopic, Selector selector) {
+    String subscribe(GatewayNode node, SubscriptionId id, String qualifiedTopic, Selector selector) {
         QueueSettings topicSettings = Catalog.require(node, qualifiedTopic);
         String topic = Names.unqualified(qualifiedTopic);
         HeaderFilter filter = HeaderFilter.selector(Selectors.text(selector));
-        List<QueueSettings> existing = id.among(node.queues());
         Optional<QueueSettings> sameTopic =
-                existing.stream().filter(queue -> subscribes(queue, topic)).findFirst();
+                id.among(Catalog.subscriptions(node, topic)).stream().findFirst();
         if (sameTopic.isPresent() && filter.equals(sameTopic.get().deliveries().filter())) {
             return sameTopic.get().name();
         }
+        List<QueueSettings> existing = id.among(node.subscriptions());
         existing.stream().filter(queue -> !subscribes(queue, topic)).forEach(this::authorize);
         String name = sameTopic.map(QueueSettings::name).orElseGet(() -> chooseName(node, id, topic, selector));
         boolean isNative = sameTopic.isEmpty() && node.queueSettings(name).isPresent() && !contains(existing, name);
@@ -70,7 +70,7 @@ final class DurableSubscriptions {
     }
 
     /** Returns a free name, or that of a subscription to the topic that a native program or an operator has defined. */
-    private static String chooseName(NGridNode node, SubscriptionId id, String topic, Selector selector) {
+    private static String chooseName(GatewayNode node, SubscriptionId id, String topic, Selector selector) {
         String name = id.nativeQueue(topic)
                 .filter(preferred -> node.queueSettings(preferred)
                         .map(queue -> subscribes(queue, topic))
@@ -90,14 +90,14 @@ final class DurableSubscriptions {
     }
 
     /** Deletes a queue with its messages, if it still belongs to the subscription. */
-    void unsubscribe(NGridNode node, SubscriptionId id, String queue) {
+    void unsubscribe(GatewayNode node, SubscriptionId id, String queue) {
         Catalog.catchUp(node);
         if (contains(id.among(node.queueSettings(queue).stream().toList()), queue)) {
             delete(node, queue);
         }
     }
 
-    private void delete(NGridNode node, String queue) {
+    private void delete(GatewayNode node, String queue) {
         try {
             node.deleteQueue(queue, true);
             LOG.info(

@@ -2,7 +2,7 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 
 /** The queue from which one link of a client reads. Thread-safe. No method waits for the cluster. */
@@ -17,7 +17,7 @@ public interface Feed {
     String topic();
 
     /** Returns a handle for the queue, which stays the same for one node. */
-    DistributedQueue<byte[]> queue(NGridNode node);
+    DistributedQueue<byte[]> queue(GatewayNode node);
 
     /** Returns the name of the queue's codec. */
     String codec();
@@ -30,6 +30,9 @@ public interface Feed {
      * began after it was leased has succeeded, because the subscription may have got another selector.
      */
     boolean discardsUnmatched();
+
+    /** Returns whether the queue is the dead-letter queue of another. */
+    boolean holdsDeadLetters();
 
     /** Returns whether the client only browses. */
     boolean isBrowsing();

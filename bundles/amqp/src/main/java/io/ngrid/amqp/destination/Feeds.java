@@ -6,9 +6,10 @@ import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.selector.Selector;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Digests;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,7 +47,7 @@ final class Feeds {
                             ? subscribe(attach, address.text(), found, request)
                                     .thenApply(feed -> new Opened(feed, true))
                             : attach.holdings.step(
-                                    node -> new Opened(read(attach, address.text(), found, request), false));
+                                    node -> new Opened(read(node, attach, address.text(), found, request), false));
                 });
     }
 
@@ -65,14 +66,14 @@ final class Feeds {
     }
 
     /** A subscription that is read by the name of its queue still has its own selector. */
-    private Feed read(Attach attach, String address, QueueSettings queue, SourceRequest request) {
+    private Feed read(GatewayNode node, Attach attach, String address, QueueSettings queue, SourceRequest request) {
         Selector stored = directory.selectors.of(queue);
         Selector asked = request.selector();
         Selector selector = stored.isAll() ? asked : asked.isAll() ? stored : stored.and(asked);
         QueueFeed.Mode mode = request.copying()
                 ? QueueFeed.Mode.BROWSING
                 : asked.isAll() && !stored.isAll() ? QueueFeed.Mode.DISCARDING : QueueFeed.Mode.SELECTING;
-        return new QueueFeed(directory.grid, address, queue, selector, mode, attach::abort);
+        return new QueueFeed(directory.grid, node, address, queue, selector, mode, attach::abort);
     }
 
     private CompletableFuture<Feed> subscribe(
@@ -93,7 +94,8 @@ final class Feeds {
         CompletableFuture<OwnedTemporary> owned =
                 id == null ? subscription.open() : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
         return owned.thenCompose(queue -> attach.holdings.step(node -> {
-            Feed feed = subscriptionFeed(attach, address, Catalog.require(node, queue.name()), selector.asPublished());
+            Feed feed = subscriptionFeed(
+                    node, attach, address, Catalog.require(node, queue.name()), selector.asPublished());
             queue.onLost(() -> endIfGone(attach, feed));
             return feed;
         }));
@@ -108,7 +110,7 @@ final class Feeds {
     }
 
     private CompletableFuture<Feed> durable(
-            Attach attach, String address, SubscriptionId id, String terms, Function<NGridNode, String> prepare) {
+            Attach attach, String address, SubscriptionId id, String terms, Function<GatewayNode, String> prepare) {
         Claim claim = claim(attach, id, terms);
         AtomicReference<String> attached = new AtomicReference<>();
         attach.holdings.add(end -> {
@@ -121,7 +123,7 @@ final class Feeds {
                 .thenCompose(queue -> attach.holdings.step(node -> {
                     QueueSettings settings = Catalog.require(node, queue);
                     attached.set(queue);
-                    return subscriptionFeed(attach, address, settings, directory.selectors.of(settings));
+                    return subscriptionFeed(node, attach, address, settings, directory.selectors.of(settings));
                 }));
     }
 
@@ -142,9 +144,10 @@ final class Feeds {
                 .thenCompose(last -> deleted);
     }
 
-    private Feed subscriptionFeed(Attach attach, String address, QueueSettings queue, Selector selector) {
+    private Feed subscriptionFeed(
+            GatewayNode node, Attach attach, String address, QueueSettings queue, Selector selector) {
         QueueFeed.Mode mode = selector.isAll() ? QueueFeed.Mode.SELECTING : QueueFeed.Mode.DISCARDING;
-        return new QueueFeed(directory.grid, address, queue, selector, mode, attach::abort);
+        return new QueueFeed(directory.grid, node, address, queue, selector, mode, attach::abort);
     }
 
     private Claim claim(Attach attach, SubscriptionId id, String terms) {
@@ -157,7 +160,7 @@ final class Feeds {
     }
 
     private static String terms(boolean shared, String topic, Selector selector) {
-        return shared ? Digest.of(topic, Selectors.text(selector)) : Holders.EXCLUSIVE;
+        return shared ? Digests.shortHex(topic, Selectors.text(selector)) : Holders.EXCLUSIVE;
     }
 
     private static Refusal inUse(SubscriptionId id, String terms) {

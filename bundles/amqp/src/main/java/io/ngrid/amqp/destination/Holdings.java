@@ -2,7 +2,7 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.End;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ final class Holdings {
     }
 
     /** Runs a blocking step that is safe to repeat, unless the holdings are released first. */
-    <T> CompletableFuture<T> step(Function<NGridNode, T> operation) {
+    <T> CompletableFuture<T> step(Function<GatewayNode, T> operation) {
         CompletableFuture<T> started = grid.idempotent(operation);
         synchronized (this) {
             if (!released) {

@@ -3,8 +3,8 @@ package io.ngrid.amqp.destination;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Codec;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +19,10 @@ final class OwnedTemporary {
     private volatile boolean ended;
 
     // Guarded by this, which is held while waiting for the cluster.
-    private NGridNode node;
+    private GatewayNode node;
     private TemporaryQueue<byte[]> queue;
 
-    private OwnedTemporary(Grid grid, NGridNode node, TemporaryQueue<byte[]> queue, String codec) {
+    private OwnedTemporary(Grid grid, GatewayNode node, TemporaryQueue<byte[]> queue, String codec) {
         this.grid = grid;
         this.node = node;
         this.queue = queue;
@@ -30,10 +30,10 @@ final class OwnedTemporary {
         this.codec = new RawCodec(codec);
     }
 
-    static OwnedTemporary of(Grid grid, NGridNode node, TemporaryQueue<byte[]> queue, String codec) {
+    static OwnedTemporary of(Grid grid, GatewayNode node, TemporaryQueue<byte[]> queue, String codec) {
         OwnedTemporary owned = new OwnedTemporary(grid, node, queue, codec);
         owned.watch(queue);
-        owned.stopFollowing = grid.onNode(next -> owned.follow());
+        owned.stopFollowing = grid.onNode(owned::follow);
         if (!node.equals(grid.node())) {
             owned.follow();
         }
@@ -69,14 +69,14 @@ final class OwnedTemporary {
         var unused = grid.idempotent(this::moveUnlessEnded).exceptionally(failure -> loss.complete(null));
     }
 
-    private synchronized boolean moveUnlessEnded(NGridNode current) {
+    private synchronized boolean moveUnlessEnded(GatewayNode current) {
         if (!ended) {
             moveTo(current);
         }
         return true;
     }
 
-    private synchronized void moveTo(NGridNode current) {
+    private synchronized void moveTo(GatewayNode current) {
         if (!current.equals(node)) {
             TemporaryQueue<byte[]> resumed = current.resumeTemporaryQueue(name, codec);
             queue.abandon();
@@ -93,7 +93,7 @@ final class OwnedTemporary {
         return grid.idempotent(current -> end(current, delete));
     }
 
-    private synchronized boolean end(NGridNode current, boolean delete) {
+    private synchronized boolean end(GatewayNode current, boolean delete) {
         if (delete) {
             moveTo(current);
             queue.close();

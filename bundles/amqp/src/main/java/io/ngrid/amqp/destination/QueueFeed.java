@@ -4,10 +4,10 @@ import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A queue or subscription, with the settings that it had when a link was attached. */
 final class QueueFeed implements Feed {
-    private record Handle(NGridNode node, DistributedQueue<byte[]> queue) {}
+    private record Handle(GatewayNode node, DistributedQueue<byte[]> queue) {}
 
     enum Mode {
         /** Consumes what matches, and leaves the rest to others. */
@@ -32,12 +32,14 @@ final class QueueFeed implements Feed {
     private final QueueSettings settings;
     private final Selector selector;
     private final Mode mode;
+    private final boolean holdsDeadLetters;
     private final Consumer<Refusal> onLapse;
     private volatile @Nullable Handle handle;
 
     /** @param onLapse gets the reason if this is a temporary subscription that has ended although its topic exists */
     QueueFeed(
             Grid grid,
+            GatewayNode node,
             String address,
             QueueSettings settings,
             Selector selector,
@@ -48,6 +50,7 @@ final class QueueFeed implements Feed {
         this.settings = settings;
         this.selector = selector;
         this.mode = mode;
+        this.holdsDeadLetters = node.origin(settings.name()).isPresent();
         this.onLapse = onLapse;
     }
 
@@ -67,7 +70,7 @@ final class QueueFeed implements Feed {
     }
 
     @Override
-    public DistributedQueue<byte[]> queue(NGridNode node) {
+    public DistributedQueue<byte[]> queue(GatewayNode node) {
         Handle current = handle;
         if (current == null || !current.node().equals(node)) {
             current = new Handle(node, Catalog.open(node, settings));
@@ -92,6 +95,11 @@ final class QueueFeed implements Feed {
     }
 
     @Override
+    public boolean holdsDeadLetters() {
+        return holdsDeadLetters;
+    }
+
+    @Override
     public boolean isBrowsing() {
         return mode == Mode.BROWSING;
     }
@@ -110,7 +118,7 @@ final class QueueFeed implements Feed {
         });
     }
 
-    private Refusal missing(NGridNode node) {
+    private Refusal missing(GatewayNode node) {
         if (topic().isEmpty()) {
             return Refusals.gone(name());
         }

@@ -4,10 +4,10 @@ import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 
 /** Turns the messages of one client into offers to one queue or topic. */
@@ -35,12 +35,17 @@ final class ResolvedTarget implements Target {
     }
 
     @Override
+    public String destination() {
+        return resolved.name();
+    }
+
+    @Override
     public boolean isTopic() {
         return Names.isTopic(resolved.name()) || TemporaryTopics.isMarker(resolved);
     }
 
     @Override
-    public AtomicPart part(NGridNode node, Message message) {
+    public AtomicPart part(GatewayNode node, Message message) {
         boolean temporaryTopic = TemporaryTopics.isMarker(resolved);
         // The codec can change while the queue is empty.
         String codec = temporaryTopic

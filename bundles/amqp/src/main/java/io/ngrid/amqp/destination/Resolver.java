@@ -4,10 +4,10 @@ import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Addresses;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -28,7 +28,7 @@ final class Resolver {
     }
 
     /** Returns the settings of the queue or topic. The permission is checked first, so that a refusal does not show what exists. */
-    QueueSettings resolve(NGridNode node, Address address, Permission permission) {
+    QueueSettings resolve(GatewayNode node, Address address, Permission permission) {
         String name = address.name();
         if (address.kind() == Address.Kind.TEMPORARY) {
             QueueSettings temporary = Catalog.require(node, name);
@@ -59,7 +59,7 @@ final class Resolver {
         return found;
     }
 
-    private QueueSettings create(NGridNode node, Address address, String name) {
+    private QueueSettings create(GatewayNode node, Address address, String name) {
         boolean enabled = client.config().autoCreate();
         if (enabled && client.isAllowed(Permission.CREATE, address.canonical())) {
             if (FOREIGN_SYNTAX.matcher(address.text()).find()) {
@@ -92,8 +92,8 @@ final class Resolver {
     }
 
     /** A subscription holds the messages of its topic, and a dead-letter queue those of its queue, whatever their own names are. */
-    private void authorizeContent(NGridNode node, QueueSettings queue, Permission permission) {
-        Optional<QueueSettings> origin = Catalog.origin(node, queue.name());
+    private void authorizeContent(GatewayNode node, QueueSettings queue, Permission permission) {
+        Optional<QueueSettings> origin = node.origin(queue.name());
         if (origin.isPresent()) {
             if (permission == Permission.SEND) {
                 throw new Refusal(

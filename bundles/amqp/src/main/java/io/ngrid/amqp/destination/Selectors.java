@@ -3,8 +3,8 @@ package io.ngrid.amqp.destination;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.selector.Selector;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.selector.SelectorCache;
 import java.util.HashSet;
 import java.util.Set;
@@ -42,7 +42,7 @@ final class Selectors {
     }
 
     /** Returns the selectors of a topic's subscriptions that a message does not match. Each is evaluated once. */
-    Set<String> unmatched(NGridNode node, String topic, Message message) {
+    Set<String> unmatched(GatewayNode node, String topic, Message message) {
         Set<String> seen = new HashSet<>();
         Set<String> unmatched = new HashSet<>();
         for (QueueSettings subscription : Catalog.subscriptions(node, topic)) {

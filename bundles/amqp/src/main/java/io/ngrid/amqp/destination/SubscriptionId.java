@@ -3,6 +3,7 @@ package io.ngrid.amqp.destination;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Digests;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,11 +20,11 @@ record SubscriptionId(@Nullable String clientId, String name, boolean durable) {
     private static final int MAX_QUEUE_NAME = Names.MAX_NAME - DEAD_LETTERS.length();
     private static final int MAX_PART = 32;
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*+");
-    private static final Pattern ENDS_WITH_DIGEST = Pattern.compile(".*-[0-9a-f]{" + Digest.LENGTH + "}");
+    private static final Pattern ENDS_WITH_DIGEST = Pattern.compile(".*-[0-9a-f]{" + Digests.SHORT_LENGTH + "}");
     private static final Pattern OTHER_CHARACTERS = Pattern.compile("[^A-Za-z0-9_-]+");
 
     private String digest() {
-        return clientId == null ? Digest.of(name) : Digest.of(clientId, name);
+        return clientId == null ? Digests.shortHex(name) : Digests.shortHex(clientId, name);
     }
 
     /** Returns the key of its {@link Claim}. */

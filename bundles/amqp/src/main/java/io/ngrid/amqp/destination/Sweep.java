@@ -7,9 +7,9 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Sweep {
     /** Elements that were in flight when the sweep passed, or that a restore has brought back, are found when it starts again. */
     private static final long RESTART_NANOS = TimeUnit.MINUTES.toNanos(30);
 
-    private final NGridNode node;
+    private final GatewayNode node;
     private final QueueSettings settings;
     private final Selector selector;
     private final DistributedQueue<byte[]> queue;
@@ -39,7 +39,7 @@ final class Sweep {
     /** All lower sequences had been offered when the previous page was read. */
     private long offered;
 
-    Sweep(NGridNode node, QueueSettings settings, Selector selector) {
+    Sweep(GatewayNode node, QueueSettings settings, Selector selector) {
         this.node = node;
         this.settings = settings;
         this.selector = selector;
@@ -84,7 +84,8 @@ final class Sweep {
 
     private List<Long> unmatched(ElementPage<byte[]> page) {
         return page.elements().stream()
-                .filter(element -> !selector.matches(Messages.fromElement(settings.name(), settings.codec(), element)))
+                .filter(element ->
+                        !selector.matches(Messages.fromElement(settings.name(), settings.codec(), false, element)))
                 .map(QueueElement::sequence)
                 .toList();
     }

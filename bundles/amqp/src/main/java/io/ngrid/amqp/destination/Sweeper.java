@@ -1,16 +1,15 @@
 package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
-import io.ngrid.amqp.grid.Threads;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +33,13 @@ final class Sweeper implements AutoCloseable {
     private final Grid grid;
     private final Selectors selectors;
     private final Claims claims;
-    private final ScheduledExecutorService timer = Threads.timer("sweeper");
+    private final TaskTimer timer = new TaskTimer("ngrid-amqp-sweeper");
 
-    // Only on the timer's thread.
+    // Only on the timer's thread, until that has ended.
     private Map<QueueSettings, Sweep> sweeps = Map.of();
-    private @Nullable NGridNode lockNode;
-    private @Nullable HeldLock lock;
+    private @Nullable GatewayNode lockNode;
+    private volatile @Nullable HeldLock lock;
     private long nextAttempt = System.nanoTime();
-
-    private volatile boolean closed;
 
     Sweeper(Grid grid, Selectors selectors, Claims claims) {
         this.grid = grid;
@@ -56,14 +53,15 @@ final class Sweeper implements AutoCloseable {
         repeat(this::tidy, TimeUnit.SECONDS.toMillis(TIDY_SECONDS));
     }
 
-    private void repeat(Consumer<NGridNode> task, long millis) {
-        Runnable guarded = () -> attempt(() -> {
-            NGridNode node = grid.node();
-            if (node != null && node.canServe()) {
-                task.accept(node);
-            }
-        });
-        var unused = timer.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
+    private void repeat(Consumer<GatewayNode> task, long millis) {
+        timer.repeat(
+                TimeUnit.MILLISECONDS.toNanos(millis),
+                () -> attempt(() -> {
+                    GatewayNode node = grid.serving();
+                    if (node != null) {
+                        task.accept(node);
+                    }
+                }));
     }
 
     private static void attempt(Runnable task) {
@@ -76,7 +74,7 @@ final class Sweeper implements AutoCloseable {
         }
     }
 
-    private void tidy(NGridNode node) {
+    private void tidy(GatewayNode node) {
         ClaimTable table = claims.table(node);
         if (table.exists()) {
             table.tidy();
@@ -84,21 +82,24 @@ final class Sweeper implements AutoCloseable {
     }
 
     /** Holds the lock only while there is something to sweep, because each renewal is a write. */
-    private void discover(NGridNode node) {
-        List<QueueSettings> selective = node.topics().stream()
-                .flatMap(topic -> Catalog.subscriptions(node, topic.name()).stream())
+    private void discover(GatewayNode node) {
+        List<QueueSettings> selective = node.subscriptions().stream()
                 .filter(queue -> !selectors.of(queue).isAll())
                 .toList();
         if (selective.isEmpty()) {
             nextAttempt = System.nanoTime();
         }
-        if (lock != null && (selective.isEmpty() || !lock.isHeld() || !node.equals(lockNode))) {
+        HeldLock held = lock;
+        if (held != null && (selective.isEmpty() || !held.isHeld() || !node.equals(lockNode))) {
             resign();
         }
         if (lock == null && !selective.isEmpty() && System.nanoTime() - nextAttempt >= 0) {
             nextAttempt = System.nanoTime() + ATTEMPT_NANOS;
             lock = node.lock(LOCK).tryAcquire().orElse(null);
             lockNode = node;
+            if (timer.isClosed()) {
+                resign();
+            }
         }
         if (lock != null) {
             Map<QueueSettings, Sweep> known = sweeps;
@@ -116,7 +117,8 @@ final class Sweeper implements AutoCloseable {
         List<Sweep> due = due();
         while (!due.isEmpty() && System.nanoTime() - end < 0) {
             for (Sweep sweep : due) {
-                if (closed || lock == null || !lock.isHeld()) {
+                HeldLock held = lock;
+                if (held == null || !held.isHeld()) {
                     return;
                 }
                 attempt(sweep::advance);
@@ -141,13 +143,7 @@ final class Sweeper implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!closed) {
-            closed = true;
-            timer.execute(this::resign);
-            Threads.stop(timer);
-            if (timer.isTerminated()) {
-                resign(); // The task above is dropped if another one was still running.
-            }
-        }
+        timer.close();
+        resign();
     }
 }

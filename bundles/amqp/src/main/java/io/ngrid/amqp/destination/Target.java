@@ -2,7 +2,7 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.message.Message;
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 
 /** A queue or topic to which a client may send. Thread-safe. No method waits for the cluster. */
@@ -13,6 +13,9 @@ public interface Target {
     /** Returns the name of the queue or topic in the cluster, without {@code topic:}. */
     String name();
 
+    /** Returns the name by which a step addresses it: that of a queue, or the qualified one of a topic. */
+    String destination();
+
     /** Returns whether this is a topic. */
     boolean isTopic();
 
@@ -22,7 +25,7 @@ public interface Target {
      *
      * @throws io.ngrid.amqp.link.Refusal if the destination cannot hold the message
      */
-    AtomicPart part(NGridNode node, Message message);
+    AtomicPart part(GatewayNode node, Message message);
 
     /**
      * Asks the cluster whether the destination still exists, which explains why a step was not executed.

@@ -2,11 +2,11 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.HeaderFilter;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.gateway.GatewayNode;
 
 /**
  * A temporary topic is an empty temporary queue with the codec {@value #MARKER}, which shows all nodes that it exists. Its messages
@@ -25,7 +25,7 @@ final class TemporaryTopics {
     }
 
     /** Creates the internal topic, even if an operator has deleted it. Blocks. */
-    static void createCarrier(NGridNode node) {
+    static void createCarrier(GatewayNode node) {
         if (node.queueSettings(Names.ofTopic(CARRIER)).isEmpty()) {
             node.createTopic(TopicSettings.of(CARRIER, Messages.AMQP));
         }

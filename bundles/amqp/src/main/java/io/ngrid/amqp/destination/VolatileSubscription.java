@@ -5,10 +5,10 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Messages;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.HeaderFilter;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class VolatileSubscription {
                 .thenCompose(name -> holdings.step(node -> join(node, name)));
     }
 
-    private OwnedTemporary create(NGridNode node) {
+    private OwnedTemporary create(GatewayNode node) {
         OwnedTemporary existing = current();
         return existing != null
                 ? existing
@@ -62,7 +62,7 @@ final class VolatileSubscription {
                                 .subscribeTemporarily(filter, TemporaryQueue.DEFAULT_CAPACITY_BYTES));
     }
 
-    private OwnedTemporary join(NGridNode node, String name) {
+    private OwnedTemporary join(GatewayNode node, String name) {
         OwnedTemporary existing = current();
         return existing != null && existing.name().equals(name)
                 ? existing
@@ -73,7 +73,7 @@ final class VolatileSubscription {
         return owned;
     }
 
-    private synchronized OwnedTemporary own(NGridNode node, TemporaryQueue<byte[]> queue) {
+    private synchronized OwnedTemporary own(GatewayNode node, TemporaryQueue<byte[]> queue) {
         if (owned != null) {
             var unused = owned.end(true); // Another server created the shared subscription while this one was cut off.
         }

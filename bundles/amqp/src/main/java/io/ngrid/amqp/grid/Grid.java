@@ -5,6 +5,9 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.gateway.GatewayHost;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,10 +18,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,40 +39,57 @@ public final class Grid implements AutoCloseable {
     /** An overload can also be a limit of the cluster, which waiting does not remove. */
     private static final int MAX_OVERLOADS = 20;
 
-    private final ThreadPoolExecutor starters =
-            Threads.pool("call", Math.max(2, Runtime.getRuntime().availableProcessors()));
+    private static final int COMPUTING_THREADS =
+            Math.max(2, Runtime.getRuntime().availableProcessors());
+
+    // Sends can block while the node has too many pending calls, and selectors can be slow. Neither may delay a
+    // settlement.
+    private final ThreadPoolExecutor senders = Threads.pool("send", COMPUTING_THREADS);
+    private final ThreadPoolExecutor converters = Threads.pool("convert", COMPUTING_THREADS);
+    private final ThreadPoolExecutor files = Threads.pool("file", 1);
+    private final ThreadPoolExecutor starters = Threads.pool("call", COMPUTING_THREADS);
     private final ThreadPoolExecutor blockers = Threads.pool("blocking", BLOCKING_THREADS);
-    private final ScheduledThreadPoolExecutor timer = Threads.timer("retry");
-    private final List<Consumer<NGridNode>> listeners = new CopyOnWriteArrayList<>();
+    private final TaskTimer timer = new TaskTimer("ngrid-amqp-retry");
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     // Guarded by this.
     private final Set<Call<?>> waiting = new LinkedHashSet<>();
     private boolean scheduled;
     private boolean closed;
 
-    private volatile @Nullable NGridNode node;
+    private volatile @Nullable GatewayHost host;
 
-    /** Uses a node from now on, in place of the previous one. */
-    public void bind(NGridNode next) {
+    /**
+     * Uses a node from now on, in place of the previous one.
+     *
+     * @throws IllegalArgumentException if NGrid has not provided the node
+     */
+    public void bind(NGridNode node) {
+        if (!(node instanceof GatewayHost next)) {
+            throw new IllegalArgumentException(
+                    "The AMQP server cannot use a " + node.getClass().getName()
+                            + ": pass the node that NGridNodes, TestNode or the service registry has returned, without a wrapper");
+        }
         synchronized (this) {
-            if (next.equals(node)) {
+            if (next.equals(host)) {
                 return;
             }
-            node = next;
+            host = next;
         }
-        listeners.forEach(listener -> listener.accept(next));
+        listeners.forEach(Runnable::run);
     }
 
     /** Stops using a node, if it is the current one. */
     public synchronized void unbind(NGridNode previous) {
-        if (previous.equals(node)) {
-            node = null;
+        if (previous instanceof GatewayHost bound && bound.equals(host)) {
+            host = null;
         }
     }
 
     /** Returns the current node, if any. */
-    public @Nullable NGridNode node() {
-        return node;
+    public @Nullable GatewayNode node() {
+        GatewayHost current = host;
+        return current == null ? null : current.gateway();
     }
 
     /**
@@ -79,26 +97,43 @@ public final class Grid implements AutoCloseable {
      *
      * @return what removes the listener
      */
-    public Runnable onNode(Consumer<NGridNode> listener) {
+    public Runnable onNode(Runnable listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
     }
 
     /**
-     * Starts an asynchronous operation. The function may compute, but must not wait for the cluster. Cancelling the result
+     * Starts a receive, settlement or wait. The function must be quick, and must not wait for the cluster. Cancelling the result
      * also cancels the function's future.
      */
-    public <T extends @Nullable Object> CompletableFuture<T> call(Function<NGridNode, CompletableFuture<T>> operation) {
+    public <T extends @Nullable Object> CompletableFuture<T> call(
+            Function<GatewayNode, CompletableFuture<T>> operation) {
         return new Call<>(starters, operation, Grid::isUnavailable).start();
     }
 
+    /** Like {@link #call}, for a function that converts messages and stores them. */
+    public <T extends @Nullable Object> CompletableFuture<T> send(
+            Function<GatewayNode, CompletableFuture<T>> operation) {
+        return new Call<>(senders, operation, Grid::isUnavailable).start();
+    }
+
+    /** Returns the threads that convert received elements and evaluate selectors, so that other completions need not wait. */
+    public Executor converters() {
+        return converters;
+    }
+
+    /** Returns the thread that writes and closes temporary files. */
+    public Executor files() {
+        return files;
+    }
+
     /** Runs a function that waits for the cluster, on one of a few threads that all connections share. */
-    public <T extends @Nullable Object> CompletableFuture<T> blocking(Function<NGridNode, T> operation) {
+    public <T extends @Nullable Object> CompletableFuture<T> blocking(Function<GatewayNode, T> operation) {
         return new Call<T>(blockers, completed(operation), Grid::isUnavailable).start();
     }
 
     /** Like {@link #blocking}, for a function that is also safe to repeat after an unknown outcome. */
-    public <T extends @Nullable Object> CompletableFuture<T> idempotent(Function<NGridNode, T> operation) {
+    public <T extends @Nullable Object> CompletableFuture<T> idempotent(Function<GatewayNode, T> operation) {
         int[] overloads = {0};
         Predicate<Throwable> repeats = failure -> isUnavailable(failure)
                 || failure instanceof OutcomeUnknownException
@@ -109,9 +144,8 @@ public final class Grid implements AutoCloseable {
     /** Returns a future that completes after a delay, or fails if this object is closed. */
     public CompletableFuture<@Nullable Void> after(Duration delay) {
         CompletableFuture<@Nullable Void> due = new CompletableFuture<>();
-        try {
-            var unused = timer.schedule(() -> due.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
+        timer.schedule(delay.toNanos(), () -> due.complete(null));
+        if (timer.isClosed()) {
             due.completeExceptionally(stopped());
         }
         return due;
@@ -123,8 +157,8 @@ public final class Grid implements AutoCloseable {
         return failure instanceof CompletionException && cause != null ? cause(cause) : failure;
     }
 
-    private static <T extends @Nullable Object> Function<NGridNode, CompletableFuture<T>> completed(
-            Function<NGridNode, T> operation) {
+    private static <T extends @Nullable Object> Function<GatewayNode, CompletableFuture<T>> completed(
+            Function<GatewayNode, T> operation) {
         return current -> CompletableFuture.completedFuture(operation.apply(current));
     }
 
@@ -136,8 +170,9 @@ public final class Grid implements AutoCloseable {
         return new NodeClosedException("not executed: the AMQP server has stopped");
     }
 
-    private @Nullable NGridNode serving() {
-        NGridNode current = node;
+    /** Returns the current node if it can commit. */
+    public @Nullable GatewayNode serving() {
+        GatewayNode current = node();
         return current != null && current.canServe() ? current : null;
     }
 
@@ -154,7 +189,7 @@ public final class Grid implements AutoCloseable {
 
     private synchronized void scheduleResumption() {
         if (!scheduled && !waiting.isEmpty()) {
-            var unused = timer.schedule(this::resume, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            timer.schedule(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), this::resume);
             scheduled = true;
         }
     }
@@ -179,22 +214,23 @@ public final class Grid implements AutoCloseable {
         List<Call<?>> abandoned;
         synchronized (this) {
             closed = true;
-            node = null;
+            host = null;
             abandoned = List.copyOf(waiting);
             waiting.clear();
         }
         abandoned.forEach(call -> call.result.completeExceptionally(stopped()));
-        Threads.stop(timer, starters, blockers);
+        timer.close();
+        Threads.stop(senders, converters, files, starters, blockers);
     }
 
     private final class Call<T extends @Nullable Object> {
         final CompletableFuture<T> result = new CompletableFuture<>();
         private final Executor executor;
-        private final Function<NGridNode, CompletableFuture<T>> operation;
+        private final Function<GatewayNode, CompletableFuture<T>> operation;
         private final Predicate<Throwable> repeats;
         private volatile @Nullable CompletableFuture<T> attempt;
 
-        Call(Executor executor, Function<NGridNode, CompletableFuture<T>> operation, Predicate<Throwable> repeats) {
+        Call(Executor executor, Function<GatewayNode, CompletableFuture<T>> operation, Predicate<Throwable> repeats) {
             this.executor = executor;
             this.operation = operation;
             this.repeats = repeats;
@@ -226,7 +262,7 @@ public final class Grid implements AutoCloseable {
                 return;
             }
             try {
-                NGridNode current = serving();
+                GatewayNode current = serving();
                 if (current == null) {
                     park(this);
                     return;

@@ -2,14 +2,13 @@ package io.ngrid.amqp.grid;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Creates and stops the executors that call the node. */
-public final class Threads {
+final class Threads {
     private static final long IDLE_SECONDS = 30;
     private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -21,11 +20,6 @@ public final class Threads {
                 threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory(job));
         pool.allowCoreThreadTimeOut(true);
         return pool;
-    }
-
-    /** Returns a scheduler with one thread. */
-    public static ScheduledThreadPoolExecutor timer(String job) {
-        return new ScheduledThreadPoolExecutor(1, factory(job));
     }
 
     private static ThreadFactory factory(String job) {
@@ -51,7 +45,7 @@ public final class Threads {
      * Gives the accepted tasks a second, interrupts the rest, and waits another second. A task that still waits for the
      * cluster then ends with its {@code operation.timeout}.
      */
-    public static void stop(ExecutorService... executors) {
+    static void stop(ExecutorService... executors) {
         for (ExecutorService executor : executors) {
             executor.shutdown();
         }

@@ -2,6 +2,7 @@ package io.ngrid.amqp.message;
 
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Names;
+import io.ngrid.spi.Digests;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

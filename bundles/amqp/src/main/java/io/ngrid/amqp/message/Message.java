@@ -2,6 +2,7 @@ package io.ngrid.amqp.message;
 
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.selector.MessageIds;
 import io.ngrid.spi.selector.Selectable;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueElement;
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.selector.Publication;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,9 @@ public final class Messages {
      *
      * @param queue the name of its queue
      * @param codec the name of that queue's codec
+     * @param deadLetters whether that queue holds the dead letters of another
      */
-    public static Message fromElement(String queue, String codec, Delivery<byte[]> delivery) {
+    public static Message fromElement(String queue, String codec, boolean deadLetters, Delivery<byte[]> delivery) {
         return new Stored(
                         queue,
                         delivery.sequence(),
@@ -65,12 +67,12 @@ public final class Messages {
                         delivery.priority(),
                         delivery.timeToLive(),
                         delivery.attempt() - 1,
-                        holdsDeadLetters(queue))
+                        deadLetters)
                 .toMessage(codec, System.currentTimeMillis());
     }
 
     /** Converts a listed element to the message that its next delivery would be. This succeeds for every element. */
-    public static Message fromElement(String queue, String codec, QueueElement<byte[]> element) {
+    public static Message fromElement(String queue, String codec, boolean deadLetters, QueueElement<byte[]> element) {
         return new Stored(
                         queue,
                         element.sequence(),
@@ -81,12 +83,7 @@ public final class Messages {
                         element.priority(),
                         element.timeToLive(),
                         element.attempts(),
-                        element.state() == ElementState.DEAD || holdsDeadLetters(queue))
+                        element.state() == ElementState.DEAD || deadLetters)
                 .toMessage(codec, System.currentTimeMillis());
-    }
-
-    /** In a dead-letter queue with another name, a message loses its expiry time only once that has passed. */
-    private static boolean holdsDeadLetters(String queue) {
-        return queue.endsWith(".dlq");
     }
 }

@@ -3,6 +3,7 @@ package io.ngrid.amqp.message;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.selector.MessageIds;
 import java.time.Duration;
 import org.apache.qpid.protonj2.types.transport.AmqpError;

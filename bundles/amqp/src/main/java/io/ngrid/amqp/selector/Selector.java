@@ -1,8 +1,8 @@
 package io.ngrid.amqp.selector;
 
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.amqp.message.Digests;
 import io.ngrid.amqp.message.Message;
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.selector.Condition;
 import java.util.UUID;
 import java.util.regex.Matcher;

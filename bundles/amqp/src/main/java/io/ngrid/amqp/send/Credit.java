@@ -27,11 +27,15 @@ final class Credit {
         size = Math.max(bytes, size - size / 16);
     }
 
-    /** Returns the credit that is worth a frame, given the number of uncommitted messages. */
-    int due(int uncommitted) {
+    /**
+     * Returns the credit that is worth a frame, given the number of uncommitted messages.
+     *
+     * @param urgent whether a link without credit gets any amount
+     */
+    int due(int uncommitted, boolean urgent) {
         long window = Math.min(Math.min(MAX_WINDOW, FIRST_WINDOW + 4 * arrived), Math.max(1, WINDOW_BYTES / size));
         int free = (int) window - link.getCredit() - uncommitted;
-        return free > 0 && 2L * free >= window ? free : 0;
+        return free > 0 && (2L * free >= window || (urgent && link.getCredit() == 0)) ? free : 0;
     }
 
     void grant(int amount) {

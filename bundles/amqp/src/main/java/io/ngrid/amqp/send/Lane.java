@@ -4,14 +4,23 @@ import io.ngrid.amqp.destination.Target;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.transaction.Backlog;
+import io.ngrid.amqp.transaction.RoomWait;
 import io.ngrid.amqp.transaction.Step;
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.callback.LogLimiter;
+import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.gateway.GatewayNode.Turn;
+import io.ngrid.spi.gateway.StepResult;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Commits the messages of one session for one address, in the order of their arrival and whatever their links. Use it
@@ -24,56 +33,113 @@ final class Lane {
     private static final int MAX_BATCH = 1_000;
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
+    /** A blocked step is repeated after this time without a wake, because a filter or limit may have changed. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+    private static final LogLimiter REJECTIONS = new LogLimiter(1);
+
     private final Client client;
     private final Grid grid;
     private final Runnable onEmpty;
     private final ArrayDeque<Send> sends = new ArrayDeque<>();
+    private final RoomWait room;
+    private final Backlog backlog;
     private int batchLimit = MAX_BATCH;
-    private int blockedAttempts;
-    private String blocked = "";
+
+    /** The number of leading messages that are in a step. */
+    private int inFlight;
+
+    private boolean running;
+
+    /** Whether an anonymous link has stopped counting the messages against its credit since the last commit. */
+    private boolean stalled;
+
+    /** Stays set while the lane commits only in the turns that the leader gives it. */
+    private Step.@Nullable Blocked blocked;
 
     Lane(Client client, Grid grid, Runnable onEmpty) {
         this.client = client;
         this.grid = grid;
         this.onEmpty = onEmpty;
+        this.room = new RoomWait(client.loop(), grid);
+        this.backlog = new Backlog(client, grid, this::rejectExcess);
     }
 
     /** Adds a message. The lane must not have reported that it is empty. */
     void add(Send send) {
         sends.add(send);
-        if (sends.size() == 1) {
-            client.loop().execute(this::next); // after the other messages of the same read
+        backlog.add(send.message);
+        if (!running) {
+            running = true;
+            client.loop().execute(() -> next(null)); // after the other messages of the same read
         }
+        rejectExcess();
+    }
+
+    /** Rejects the newest messages while too many wait.  */
+    private void rejectExcess() {
+        while (blocked != null && sends.size() > inFlight) {
+            Send newest = sends.getLast();
+            if (!newest.isRejectable() || !backlog.isExceeded(stalled && newest.producer.isAnonymous())) {
+                return;
+            }
+            Refusal refusal = new Refusal(
+                    AmqpError.RESOURCE_LIMIT_EXCEEDED,
+                    "The message was not stored. " + Backlog.refusal(blocked.reason()));
+            REJECTIONS.warn(
+                    LOG, "connection=" + client.id() + " event=amqp_send_rejected: " + refusal.getMessage(), null);
+            remove(sends.removeLast(), refusal);
+        }
+    }
+
+    private void remove(Send send, @Nullable Refusal refusal) {
+        backlog.remove(send.message);
+        if (blocked != null) {
+            send.producer.leftBlockedLane(refusal == null);
+        }
+        send.producer.finished(send, refusal);
     }
 
     /** Returns why the first message waits, or an empty string. */
     String blocked() {
-        return blocked;
+        return blocked == null ? "" : blocked.reason();
     }
 
-    private void next() {
+    /** Returns whether a message of an anonymous link may stop counting against its credit, because it waits. */
+    boolean exempts(Send send) {
+        stalled = blocked != null;
+        return stalled && (send.isRejectable() || !backlog.isExceeded(true));
+    }
+
+    /** Notes that some messages were given up, so that they do not keep their memory until the queue has room. */
+    void onDropped() {
+        room.end();
+    }
+
+    private void next(@Nullable Turn turn) {
         while (!sends.isEmpty() && sends.getFirst().dropped) {
-            Send send = sends.removeFirst();
-            send.producer.finished(send, null);
+            remove(sends.removeFirst(), null);
         }
         if (sends.isEmpty()) {
             onEmpty.run();
         } else if (!sends.getFirst().target.isDone()) {
-            var unused = sends.getFirst().target.whenCompleteAsync((target, failure) -> next(), client.loop());
+            var unused = sends.getFirst().target.whenCompleteAsync((target, failure) -> next(turn), client.loop());
         } else {
-            List<Send> batch = batch();
-            var unused = Step.run(grid, node -> parts(node, batch))
+            List<Send> batch = batch(turn == null ? batchLimit : Math.min(batchLimit, turn.room()));
+            inFlight = batch.size();
+            var unused = Step.run(grid, turn, node -> parts(node, batch))
                     .thenCompose(outcome -> explained(outcome, batch))
                     .thenAcceptAsync(outcome -> attempted(outcome, batch), client.loop());
         }
     }
 
-    private List<Send> batch() {
+    private List<Send> batch(long limit) {
         List<Send> batch = new ArrayList<>();
-        long bytes = 0;
+        long size = 0;
         for (Send send : sends) {
-            bytes += send.message.size();
-            if (!batch.isEmpty() && (batch.size() == batchLimit || bytes > MAX_BATCH_BYTES || !send.target.isDone())) {
+            size += send.message.size();
+            if (!batch.isEmpty() && (batch.size() == limit || size > MAX_BATCH_BYTES || !send.target.isDone())) {
                 break;
             }
             batch.add(send);
@@ -81,7 +147,7 @@ final class Lane {
         return batch;
     }
 
-    private static List<AtomicPart> parts(NGridNode node, List<Send> batch) {
+    private static List<AtomicPart> parts(GatewayNode node, List<Send> batch) {
         List<AtomicPart> parts = new ArrayList<>(batch.size());
         for (Send send : batch) {
             AtomicPart part = send.part(node);
@@ -106,32 +172,66 @@ final class Lane {
     }
 
     private void attempted(Step.Outcome outcome, List<Send> batch) {
+        inFlight = 0;
         if (outcome instanceof Step.Committed) {
-            batchLimit = Math.min(MAX_BATCH, 2 * batchLimit);
-            finish(batch, null);
-            // A client that waits for each answer has no further message here.
-            Linger.Wait wait = sends.isEmpty() || sends.size() >= batchLimit || isLarge(sends.getFirst())
-                    ? null
-                    : sends.getFirst().producer.linger.afterCommit(batch.size(), sends.size());
-            if (wait != null) {
-                nextAfter(wait);
-                return;
-            }
+            committed(batch);
+            return;
         } else if (outcome instanceof Step.Unknown unknown) {
             client.abort(unknown.reason());
             sends.forEach(send -> send.dropped = true); // a later message must not follow a gap
+        } else if (outcome instanceof Step.Blocked obstacle) {
+            blocked(obstacle, batch);
+            return;
         } else if (batch.size() > 1) {
             batchLimit = batch.size() / 2;
         } else if (outcome instanceof Step.Refused refused) {
             finish(batch, refused.reason());
-        } else if (outcome instanceof Step.Blocked full) {
-            blocked = full.reason();
-            batchLimit = 1;
-            var unused = client.loop()
-                    .schedule(Step.pause(blockedAttempts++, batch.get(0).message.size()), this::next);
+        }
+        next(null);
+    }
+
+    private void committed(List<Send> batch) {
+        batchLimit = Math.min(MAX_BATCH, 2 * batchLimit);
+        room.committed();
+        stalled = false;
+        finish(batch, null);
+        StepResult.Full full = blocked == null ? null : blocked.full();
+        if (blocked != null
+                && full != null
+                && !sends.isEmpty()
+                && !sends.getFirst().dropped
+                && sends.getFirst().destination().equals(full.destination())) {
+            room.start(blocked, MAX_WAIT, this::next); // a step without a turn would probably be written in vain
             return;
         }
-        next();
+        blocked = null;
+        backlog.waitFor(null);
+        // A client that waits for each answer has no further message here.
+        Linger.Wait wait = sends.isEmpty() || sends.size() >= batchLimit || isLarge(sends.getFirst())
+                ? null
+                : sends.getFirst().producer.linger.afterCommit(batch.size(), sends.size());
+        if (wait == null) {
+            next(null);
+        } else {
+            nextAfter(wait);
+        }
+    }
+
+    private void blocked(Step.Blocked obstacle, List<Send> batch) {
+        blocked = obstacle;
+        backlog.waitFor(obstacle.full() == null ? batch.get(0).destination() : obstacle.destination());
+        rejectExcess();
+        int fitting = obstacle.full() == null ? 0 : obstacle.full().fitting();
+        // Without a position, the first message may fit, or may not be for the subscription that is full.
+        boolean unknown = batch.size() > 1
+                && (obstacle.full() == null
+                        || !obstacle.full().queue().equals(obstacle.full().destination()));
+        batchLimit = unknown ? batch.size() / 2 : Math.max(1, fitting);
+        if (fitting > 0 || unknown || sends.isEmpty() || sends.getFirst().dropped) {
+            next(null);
+        } else {
+            room.start(obstacle, MAX_WAIT, this::next);
+        }
     }
 
     /** Such messages would fill a batch before a wait ends, and their bytes cost more than their commit. */
@@ -144,17 +244,14 @@ final class Lane {
             if (wait.check(sends.size())) {
                 nextAfter(wait);
             } else {
-                next();
+                next(null);
             }
         });
     }
 
     private void finish(List<Send> batch, @Nullable Refusal refusal) {
-        blocked = "";
-        blockedAttempts = 0;
         for (Send send : batch) {
-            sends.removeFirst();
-            send.producer.finished(send, refusal == null ? send.refusal : refusal);
+            remove(sends.removeFirst(), refusal == null ? send.refusal : refusal);
         }
     }
 }

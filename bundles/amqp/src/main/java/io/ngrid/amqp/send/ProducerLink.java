@@ -7,6 +7,7 @@ import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.transaction.HeldMessage;
 import io.ngrid.amqp.transaction.Transaction;
 import io.ngrid.amqp.transaction.Transactions;
 import io.ngrid.api.ClientGateway;
@@ -41,6 +42,9 @@ final class ProducerLink implements LinkHandler {
     /** Transactions free memory only when they end, so those that wait for it could wait for each other. */
     private static final Duration TRANSACTION_MEMORY_WAIT = Duration.ofSeconds(10);
 
+    /** How long messages for a full queue may keep an anonymous link without credit for its other addresses. */
+    private static final Duration ANONYMOUS_WAIT = Duration.ofSeconds(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(ProducerLink.class);
 
     final Linger linger = new Linger();
@@ -66,6 +70,12 @@ final class ProducerLink implements LinkHandler {
     /** The number of transactional messages whose destination is being looked up. */
     private int resolving;
 
+    /** How many of an anonymous link's uncommitted messages do not count against its credit. */
+    private int exempt;
+
+    private int commitsWhileExempt;
+    private @Nullable Future<?> exemption;
+
     private boolean awaitingRoom;
     private boolean warned;
     private boolean closed;
@@ -89,6 +99,7 @@ final class ProducerLink implements LinkHandler {
         link.setReceiverSettleMode(ReceiverSettleMode.FIRST);
         client.onMessage(link, this::onMessage);
         client.onOversized(link, this::onOversized);
+
         var unused = destinations
                 .target(link)
                 .whenComplete((found, failure) -> client.loop(link).execute(() -> opened(found, failure)));
@@ -104,6 +115,7 @@ final class ProducerLink implements LinkHandler {
             return;
         }
         target = found.orElse(null);
+
         link.open();
         replenish();
     }
@@ -143,15 +155,15 @@ final class ProducerLink implements LinkHandler {
         CompletableFuture<Target> destination = target == null
                 ? destinations.target(address, message.isToTopic())
                 : CompletableFuture.completedFuture(target);
+        HeldMessage held = new HeldMessage(message);
         if (transaction == null) {
-            Send send = new Send(this, delivery, message, destination);
+            Send send = new Send(this, delivery, held, destination);
             Lane lane = lanes.apply(address);
-            client.budget().add(message.size());
             uncommitted.put(send, lane);
             lane.add(send);
             return;
         }
-        transaction.add(new TransactionalSend(client, message, destination), message.size());
+        transaction.add(new TransactionalSend(client, held, destination), held);
         resolving++;
         var unused =
                 destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
@@ -172,7 +184,8 @@ final class ProducerLink implements LinkHandler {
      */
     void finished(Send send, @Nullable Refusal refusal) {
         uncommitted.remove(send);
-        client.budget().release(send.message.size());
+        exempt = Math.min(exempt, uncommitted.size());
+
         if (refusal != null) {
             refuse(send.delivery, null, refusal);
         } else if (!send.dropped) {
@@ -219,34 +232,88 @@ final class ProducerLink implements LinkHandler {
         }
     }
 
+    /**
+     * Ends the exemption of a message that has left a blocked lane. Each second commit still returns credit, so that the
+     * link's other addresses need not wait for the whole backlog.
+     */
+    void leftBlockedLane(boolean committed) {
+        if (committed) {
+            cancel(exemption);
+            exemption = null;
+        }
+        if (exempt > 0 && (!committed || ++commitsWhileExempt % 2 == 0)) {
+            exempt--;
+        }
+    }
+
+    boolean isAnonymous() {
+        return target == null;
+    }
+
+    /** An anonymous link has other addresses, and a session that consumes may make room with its next commit. */
+    private boolean allowsCredit() {
+        return target == null
+                || client.budget().allowsCredit(target.destination())
+                || !link.getSession().senders().isEmpty();
+    }
+
     private void replenish() {
-        int due = isUsable() ? credit.due(uncommitted.size() + resolving) : 0;
-        if (due == 0 || awaitingRoom) {
+        if (!isUsable() || awaitingRoom) {
             return;
         }
-        if (client.budget().hasRoom()) {
-            credit.grant(due);
-            return;
+        int due = credit.due(uncommitted.size() - exempt + resolving, target == null && isBlocked());
+        if (due == 0) {
+            if (target == null && credit.outstanding() == 0 && exemption == null) {
+                exemption = client.loop(link).schedule(ANONYMOUS_WAIT, this::exemptBlocked);
+            }
+        } else if (mayGrant()) {
+            credit.grant(client.budget().hasRoom() ? due : 1);
+            cancel(exemption);
+            exemption = null;
+        } else {
+            awaitingRoom = true;
+            memoryTimeout = client.loop().schedule(TRANSACTION_MEMORY_WAIT, this::starved);
+            client.budget().await(() -> closed || mayGrant(), () -> {
+                awaitingRoom = false;
+                cancel(memoryTimeout);
+                replenish();
+            });
         }
-        awaitingRoom = true;
-        memoryTimeout = client.loop().schedule(TRANSACTION_MEMORY_WAIT, this::starved);
-        client.budget().whenRoom(() -> {
-            awaitingRoom = false;
-            cancelMemoryTimeout();
-            replenish();
+    }
+
+    private boolean mayGrant() {
+        boolean hasRoom = client.budget().hasRoom() || (client.budget().holdsLittle() && credit.outstanding() == 0);
+        return hasRoom && allowsCredit();
+    }
+
+    /** A queue that is being consumed returns credit in time, so its sender only slows down.  */
+    private void exemptBlocked() {
+        exemption = null;
+        exempt = 0;
+        uncommitted.forEach((send, lane) -> {
+            if (lane.exempts(send)) {
+                exempt++;
+            }
         });
+        replenish();
+    }
+
+    /** Whether the oldest uncommitted message waits. */
+    private boolean isBlocked() {
+        return !uncommitted.isEmpty()
+                && !uncommitted.values().iterator().next().blocked().isEmpty();
     }
 
     private void starved() {
-        if (latestTransaction != null && credit.outstanding() == 0) {
+        if (latestTransaction != null && credit.outstanding() == 0 && allowsCredit()) {
             latestTransaction.failIfOpen("The server has no memory for it. Commit more often, or raise buffer.max.");
         }
         memoryTimeout = client.loop().schedule(TRANSACTION_MEMORY_WAIT, this::starved);
     }
 
-    private void cancelMemoryTimeout() {
-        if (memoryTimeout != null) {
-            memoryTimeout.cancel(false);
+    private static void cancel(@Nullable Future<?> timer) {
+        if (timer != null) {
+            timer.cancel(false);
         }
     }
 
@@ -265,7 +332,8 @@ final class ProducerLink implements LinkHandler {
     @Override
     public CompletionStage<?> close(End end) {
         closed = true;
-        cancelMemoryTimeout();
+        cancel(memoryTimeout);
+        cancel(exemption);
         if (end == End.LOST) {
             if (latestTransaction != null) { // its client may commit without noticing that messages were discarded
                 latestTransaction.failIfOpen("A link on which it was sending has failed.");
@@ -273,6 +341,7 @@ final class ProducerLink implements LinkHandler {
             uncommitted.keySet().stream()
                     .filter(send -> !send.delivery.isRemotelySettled())
                     .forEach(send -> send.dropped = true);
+            uncommitted.values().forEach(Lane::onDropped);
         }
         if (uncommitted.isEmpty()) {
             drained.complete(null);
@@ -288,6 +357,7 @@ final class ProducerLink implements LinkHandler {
     private void giveUp() {
         long count = uncommitted.keySet().stream().filter(send -> !send.dropped).count();
         uncommitted.keySet().forEach(send -> send.dropped = true);
+        uncommitted.values().forEach(Lane::onDropped);
         if (count == 0) {
             drained.complete(null);
             return;
@@ -309,7 +379,12 @@ final class ProducerLink implements LinkHandler {
                 .map(Lane::blocked)
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
-                .orElse(awaitingRoom ? "the connection has used its share of buffer.max" : "");
+                .orElse(
+                        !awaitingRoom
+                                ? ""
+                                : allowsCredit()
+                                        ? "the connection has used its share of buffer.max"
+                                        : "too many messages are waiting for its destination");
     }
 
     @Override

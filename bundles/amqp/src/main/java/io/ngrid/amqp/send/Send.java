@@ -2,9 +2,9 @@ package io.ngrid.amqp.send;
 
 import io.ngrid.amqp.destination.Target;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.transaction.HeldMessage;
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Send {
     final ProducerLink producer;
     final IncomingDelivery delivery;
-    final Message message;
+    final HeldMessage message;
     final CompletableFuture<Target> target;
 
     /** Whether it was given up. The step that omits it runs on another thread. */
@@ -23,19 +23,31 @@ final class Send {
     /** Why the latest step has omitted it. */
     volatile @Nullable Refusal refusal;
 
-    Send(ProducerLink producer, IncomingDelivery delivery, Message message, CompletableFuture<Target> target) {
+    Send(ProducerLink producer, IncomingDelivery delivery, HeldMessage message, CompletableFuture<Target> target) {
         this.producer = producer;
         this.delivery = delivery;
         this.message = message;
         this.target = target;
     }
 
+    /** Returns whether its sender would notice a rejection. By default, JMS does not wait for the answer to a non-persistent message. */
+    boolean isRejectable() {
+        return !delivery.isRemotelySettled() && message.isDurable();
+    }
+
+    /** Returns its {@link Target#destination}, or an empty string while that is unknown. */
+    String destination() {
+        return target.isDone() && !target.isCompletedExceptionally()
+                ? target.join().destination()
+                : "";
+    }
+
     /** Returns its part, or null if the step is to omit it. The target must be done. It is not called on the loop. */
     @Nullable
-    AtomicPart part(NGridNode node) {
+    AtomicPart part(GatewayNode node) {
         refusal = null;
         try {
-            return dropped ? null : target.join().part(node, message);
+            return dropped ? null : target.join().part(node, message.get());
         } catch (Refusal | CompletionException e) {
             refusal = Refusal.of(e);
             return null;

@@ -2,15 +2,15 @@ package io.ngrid.amqp.send;
 
 import io.ngrid.amqp.destination.Target;
 import io.ngrid.amqp.link.Client;
-import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.transaction.HeldMessage;
 import io.ngrid.amqp.transaction.Work;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.ClientGateway;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 
 /** A message that is added when its transaction commits. */
-record TransactionalSend(Client client, Message message, CompletableFuture<Target> target) implements Work {
+record TransactionalSend(Client client, HeldMessage message, CompletableFuture<Target> target) implements Work {
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
 
     @Override
@@ -19,8 +19,8 @@ record TransactionalSend(Client client, Message message, CompletableFuture<Targe
     }
 
     @Override
-    public AtomicPart part(NGridNode node) {
-        return target.join().part(node, message);
+    public AtomicPart part(GatewayNode node) {
+        return target.join().part(node, message.get());
     }
 
     @Override

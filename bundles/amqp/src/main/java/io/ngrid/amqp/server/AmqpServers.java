@@ -16,7 +16,7 @@ public final class AmqpServers {
      * Starts a server for a node. If its port cannot be opened, the server reports that as its
      * {@link AmqpServer#problem()} and keeps trying.
      *
-     * @param node the node, which the server does not close
+     * @param node a node that NGrid has provided, which the server does not close
      * @param config the configuration
      * @return the server
      */

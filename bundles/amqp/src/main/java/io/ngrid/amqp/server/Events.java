@@ -4,6 +4,7 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.callback.LogLimiter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -16,12 +17,14 @@ import org.slf4j.LoggerFactory;
 final class Events {
     private static final Logger LOG = LoggerFactory.getLogger(AmqpServer.class);
 
+    static final int LINES_PER_MINUTE = 10;
+
     private final Map<Counter, LongAdder> counters = new ConcurrentHashMap<>();
     private final LongAdder failureCount = new LongAdder();
-    private final ThrottledLog logins = new ThrottledLog(LOG);
-    private final ThrottledLog handshakes = new ThrottledLog(LOG);
-    private final ThrottledLog refusals = new ThrottledLog(LOG);
-    private final ThrottledLog failures = new ThrottledLog(LOG);
+    private final LogLimiter logins = new LogLimiter(LINES_PER_MINUTE);
+    private final LogLimiter handshakes = new LogLimiter(LINES_PER_MINUTE);
+    private final LogLimiter refusals = new LogLimiter(LINES_PER_MINUTE);
+    private final LogLimiter failures = new LogLimiter(LINES_PER_MINUTE);
 
     void add(Counter counter, long amount) {
         counters.computeIfAbsent(counter, key -> new LongAdder()).add(amount);
@@ -34,12 +37,13 @@ final class Events {
 
     void loginFailed(String user, String address, String reason, @Nullable Throwable cause) {
         add(Counter.LOGINS_FAILED, 1);
-        logins.warn("The AMQP login of " + Printable.value(user) + " from " + address + " failed: " + reason, cause);
+        logins.warn(
+                LOG, "The AMQP login of " + Printable.value(user) + " from " + address + " failed: " + reason, cause);
     }
 
     void handshakeRefused(String address, String reason) {
         add(Counter.CONNECTIONS_REFUSED, 1);
-        handshakes.warn("Refused the AMQP connection from " + address + ": " + reason, null);
+        handshakes.warn(LOG, "Refused the AMQP connection from " + address + ": " + reason, null);
     }
 
     /** Logs that the server has ended a link or connection. Only the server's own failures need a stack trace. */
@@ -48,13 +52,13 @@ final class Events {
         if (reason.condition().equals(AmqpError.INTERNAL_ERROR)) {
             failed(line, reason.getCause());
         } else {
-            refusals.warn(line, null);
+            refusals.warn(LOG, line, null);
         }
     }
 
     void failed(String message, @Nullable Throwable cause) {
         failureCount.increment();
-        failures.warn(message, cause);
+        failures.warn(LOG, message, cause);
     }
 
     /** The number of the server's own failures. */

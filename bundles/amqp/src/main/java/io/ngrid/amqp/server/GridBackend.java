@@ -28,8 +28,7 @@ final class GridBackend implements Backend {
 
     @Override
     public boolean canServe() {
-        NGridNode node = grid.node();
-        return node != null && node.canServe();
+        return grid.serving() != null;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Budget;
 import io.ngrid.amqp.link.Loop;
+import io.ngrid.amqp.link.SendBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +18,14 @@ final class Memory {
 
     private final long max;
     private final AtomicLong used = new AtomicLong();
+    private final SendBuffer sends;
 
     /** If all connections stopped within a message, none would ever release one, so one at a time may finish. */
     private final AtomicReference<@Nullable Account> finishing = new AtomicReference<>();
 
     Memory(long max) {
         this.max = max;
+        this.sends = new SendBuffer(max);
     }
 
     long used() {
@@ -41,6 +44,10 @@ final class Memory {
         private final Loop loop;
         private final List<Waiter> waiters = new ArrayList<>();
         private long own;
+
+        /** The part of {@link #own} that waits for room in a queue. */
+        private long waiting;
+
         private boolean polling;
         private boolean checking;
         private boolean closed;
@@ -74,22 +81,32 @@ final class Memory {
         @Override
         public boolean hasRoom() {
             long total = used.get();
-            return own < LITTLE ? total < max : own < max / 4 && total < max / 4 * 3;
+            return holdsLittle() ? total < max : own - waiting < max / 4 && total < max / 4 * 3;
         }
 
         @Override
-        public void whenRoom(Runnable task) {
-            await(this::hasRoom, task);
+        public boolean holdsLittle() {
+            return own - waiting < LITTLE;
+        }
+
+        @Override
+        public boolean allowsCredit(String destination) {
+            return sends.allowsCredit(destination);
+        }
+
+        @Override
+        public SendBuffer.Hold newHold() {
+            return sends.new Hold(change -> waiting += change);
         }
 
         /** Whether the connection may read on after a transfer, which may have left its message incomplete. */
         boolean mayRead(boolean withinMessage) {
             long total = used.get();
-            if (own > max / 2) {
+            if (own - waiting > max / 2) {
                 messageEnded();
                 return false;
             }
-            return own < LITTLE
+            return holdsLittle()
                     || total <= max
                     || equals(finishing.get())
                     || (withinMessage && total - max < max / 2 && finishing.compareAndSet(null, this));
@@ -100,7 +117,8 @@ final class Memory {
             finishing.compareAndSet(this, null);
         }
 
-        void await(BooleanSupplier condition, Runnable task) {
+        @Override
+        public void await(BooleanSupplier condition, Runnable task) {
             if (!closed) {
                 waiters.add(new Waiter(condition, task));
                 release(0);

@@ -8,6 +8,7 @@ import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.callback.TaskTimer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ final class RunningServer implements AmqpServer {
     private final ServerContext context;
     private final Threads threads = new Threads();
     private final EventLoops loops = new EventLoops(threads.factory("io"));
-    private final ScheduledThreadPoolExecutor maintenance = new ScheduledThreadPoolExecutor(1, threads.factory("port"));
+    private final TaskTimer maintenance = new TaskTimer("ngrid-amqp-port");
     private final UserRealm users;
     private final @Nullable PublicPort publicPort;
     private volatile @Nullable Listener localPort;
@@ -46,23 +46,10 @@ final class RunningServer implements AmqpServer {
         PublicPort port = server.publicPort;
         if (port != null) {
             port.maintain();
-            server.repeat(port::maintain);
-            server.repeat(new OutageWatch(server.context));
+            server.maintenance.repeat(MAINTENANCE_INTERVAL.toNanos(), port::maintain);
+            server.maintenance.repeat(MAINTENANCE_INTERVAL.toNanos(), new OutageWatch(server.context));
         }
         return server;
-    }
-
-    /** An error, such as a full heap, must not cancel the following runs. */
-    private void repeat(Runnable task) {
-        Runnable guarded = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException | Error e) {
-                context.events().failed("A periodic check of the AMQP server has failed", e);
-            }
-        };
-        long interval = MAINTENANCE_INTERVAL.toMillis();
-        var unused = maintenance.scheduleWithFixedDelay(guarded, interval, interval, TimeUnit.MILLISECONDS);
     }
 
     ServerContext context() {
@@ -165,7 +152,7 @@ final class RunningServer implements AmqpServer {
             dismissConnections();
             context.backend().close();
         } finally {
-            maintenance.shutdownNow();
+            maintenance.close();
             users.shutdown();
             loops.shutdown();
             threads.join(CLOSE_TIMEOUT);

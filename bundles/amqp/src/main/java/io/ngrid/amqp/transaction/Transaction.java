@@ -6,6 +6,7 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.ClientGateway;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,9 @@ public final class Transaction {
 
     private final Client client;
     private final Grid grid;
+    private final RoomWait room;
+    private final Backlog backlog;
+    private final List<HeldMessage> messages = new ArrayList<>();
     private final List<Work> work = new ArrayList<>();
     private final CompletableFuture<@Nullable Refusal> outcome = new CompletableFuture<>();
     private CompletableFuture<?> undone = CompletableFuture.completedFuture(null);
@@ -44,21 +48,27 @@ public final class Transaction {
     Transaction(Client client, Grid grid) {
         this.client = client;
         this.grid = grid;
+        this.room = new RoomWait(client.loop(), grid);
+        this.backlog = new Backlog(client, grid, room::end);
     }
 
     /**
      * Adds work, or rolls it back if the transaction has failed.
      *
-     * @param size the bytes that the work keeps in memory
+     * @param message the message that the work sends, if any
      */
-    public void add(Work next, long size) {
+    public void add(Work next, @Nullable HeldMessage message) {
         if (failure != null) {
             var unused = next.rolledBack();
             return;
         }
         work.add(next);
-        bytes += size;
-        client.budget().add(size);
+        if (message != null) {
+            bytes += message.size();
+            messages.add(message);
+            backlog.add(message);
+            backlog.relieveConnection();
+        }
         if (work.size() > NGridNode.MAX_PARTS) {
             fail("It has more than " + NGridNode.MAX_PARTS + " sent and received messages. Commit more often.");
         } else if (bytes > Step.MAX_BYTES) {
@@ -81,6 +91,7 @@ public final class Transaction {
     public void fail(String reason) {
         if (failure == null) {
             failure = new Refusal(rollbackCondition(), "The transaction was rolled back. " + reason);
+            room.end();
             if (!committing) {
                 undone = release(Work::rolledBack);
             }
@@ -124,7 +135,7 @@ public final class Transaction {
                 .whenCompleteAsync(
                         (ignored, error) -> {
                             if (error == null) {
-                                attempt(0, System.nanoTime() + wait.toNanos());
+                                attempt(null, System.nanoTime() + wait.toNanos());
                             } else {
                                 abort(String.valueOf(Refusal.of(error).getMessage()));
                             }
@@ -138,13 +149,13 @@ public final class Transaction {
         return outcome;
     }
 
-    private void attempt(int blocked, long deadline) {
+    private void attempt(GatewayNode.@Nullable Turn turn, long deadline) {
         List<Work> all = List.copyOf(work);
-        var unused = Step.run(grid, node -> parts(node, all))
-                .thenAcceptAsync(result -> attempted(result, blocked, deadline), client.loop());
+        var unused = Step.run(grid, turn, node -> parts(node, all))
+                .thenAcceptAsync(result -> attempted(result, deadline), client.loop());
     }
 
-    private List<AtomicPart> parts(NGridNode node, List<Work> all) {
+    private List<AtomicPart> parts(GatewayNode node, List<Work> all) {
         Refusal failed = failure;
         if (failed != null) {
             throw failed;
@@ -159,15 +170,21 @@ public final class Transaction {
         return parts;
     }
 
-    private void attempted(Step.Outcome result, int blocked, long deadline) {
-        if (result instanceof Step.Blocked full) {
-            long left = deadline - System.nanoTime();
-            if (left > 0 && failure == null) {
-                Duration pause = Collections.min(List.of(Step.pause(blocked, bytes), Duration.ofNanos(left)));
-                var unused = client.loop().schedule(pause, () -> attempt(blocked + 1, deadline));
-            } else {
-                abort("Its commit has waited in vain: " + full.reason());
-            }
+    private void await(Step.Blocked blocked, long deadline) {
+        backlog.waitFor(blocked.destination());
+        long left = deadline - System.nanoTime();
+        if (left <= 0 || failure != null) {
+            abort("Its commit has waited in vain: " + blocked.reason());
+        } else if (backlog.isExceeded(false)) {
+            abort(Backlog.refusal(blocked.reason()));
+        } else {
+            room.start(blocked, Duration.ofNanos(left), turn -> attempt(turn, deadline));
+        }
+    }
+
+    private void attempted(Step.Outcome result, long deadline) {
+        if (result instanceof Step.Blocked blocked) {
+            await(blocked, deadline);
         } else if (result instanceof Step.Refused refused) {
             abort(String.valueOf(refused.reason().getMessage()));
         } else if (result instanceof Step.Unknown unknown) {
@@ -195,7 +212,9 @@ public final class Transaction {
         cancelTimeout();
         CompletableFuture<?> effects = all(end);
         work.clear();
-        client.budget().release(bytes);
+        backlog.waitFor(null);
+        messages.forEach(backlog::remove);
+        messages.clear();
         bytes = 0;
         return effects;
     }

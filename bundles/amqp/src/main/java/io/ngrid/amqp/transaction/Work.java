@@ -1,7 +1,7 @@
 package io.ngrid.amqp.transaction;
 
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ public interface Work {
      * @throws io.ngrid.amqp.link.Refusal to roll the transaction back
      */
     @Nullable
-    AtomicPart part(NGridNode node);
+    AtomicPart part(GatewayNode node);
 
     /** Reports the commit, which is answered when the result completes. */
     CompletableFuture<?> committed();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.Intercepted;
 import io.ngrid.amqp.Permission;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
@@ -23,7 +24,6 @@ import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -277,14 +277,7 @@ class DestinationsTest extends ClientsOnThreeNodes {
 
     @Test
     void refusesLinksAndClientIdsBelowFeatureLevelTen() throws Exception {
-        NGridNode old = (NGridNode) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {NGridNode.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "featureLevel" -> 9;
-                    case "equals" -> proxy == arguments[0];
-                    default -> method.invoke(node(0), arguments);
-                });
+        NGridNode old = Intercepted.node(node(0), "featureLevel", level -> 9);
         String url = url(extraServer(old, config -> {}));
         Session session = connect(url, "admin", null).createSession();
         assertThatThrownBy(() -> session.createProducer(session.createQueue("early")))

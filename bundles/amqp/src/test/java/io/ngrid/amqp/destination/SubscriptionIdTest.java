@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Digests;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class SubscriptionIdTest {
                 "ü/ö",
                 "x".repeat(500),
                 "x".repeat(501),
-                "a-" + Digest.of("a"));
+                "a-" + Digests.shortHex("a"));
         List<SubscriptionId> ids = new ArrayList<>();
         for (String name : texts) {
             ids.add(new SubscriptionId(null, name, true));

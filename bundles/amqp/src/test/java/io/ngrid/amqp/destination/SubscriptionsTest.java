@@ -13,6 +13,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.gateway.GatewayHost;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -35,11 +36,11 @@ import org.junit.jupiter.api.Timeout;
 class SubscriptionsTest extends ClientsOnThreeNodes {
     private static List<QueueSettings> subscriptions(String topic) {
         node(0).catchUp();
-        return Catalog.subscriptions(node(0), topic);
+        return Catalog.subscriptions(((GatewayHost) node(0)).gateway(), topic);
     }
 
     private static long size(QueueSettings queue) {
-        DistributedQueue<byte[]> handle = Catalog.open(node(0), queue);
+        DistributedQueue<byte[]> handle = Catalog.open(((GatewayHost) node(0)).gateway(), queue);
         return handle.sizeAsLong()
                 + handle.admin().list(ElementState.DELAYED, 0, 1_000).elements().size();
     }

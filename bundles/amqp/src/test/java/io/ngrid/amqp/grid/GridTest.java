@@ -8,6 +8,8 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.spi.gateway.GatewayHost;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -32,9 +34,12 @@ class GridTest {
     private NGridNode node() {
         return (NGridNode) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {NGridNode.class},
-                (proxy, method, arguments) ->
-                        method.getName().equals("equals") ? proxy == arguments[0] : serving.get());
+                new Class<?>[] {GatewayNode.class, GatewayHost.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "equals" -> proxy == arguments[0];
+                    case "gateway" -> proxy;
+                    default -> serving.get();
+                });
     }
 
     private int failOnce(RuntimeException failure) {
@@ -42,6 +47,15 @@ class GridTest {
             throw failure;
         }
         return attempts.get();
+    }
+
+    @Test
+    void refusesAWrappedNodeWithARemedy() {
+        NGridNode wrapper = (NGridNode) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {NGridNode.class}, (proxy, method, arguments) -> true);
+        assertThatThrownBy(() -> grid.bind(wrapper))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("without a wrapper");
     }
 
     @Test

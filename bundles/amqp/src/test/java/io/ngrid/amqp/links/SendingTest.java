@@ -142,6 +142,23 @@ class SendingTest extends LinksFixture {
         assertThat(queue).containsExactlyElementsOf(numbers(0, 2_000));
     }
 
+    /** Qpid JMS lets a close or commit overtake the transfers that a session's window holds back. */
+    @Test
+    void largeUnconfirmedMessagesAreStoredBeforeACloseOrCommit() throws Exception {
+        DistributedQueue<String> queue = queue();
+        List<String> texts = List.of("a".repeat(2 << 20), "b".repeat(2 << 20));
+        for (int mode : new int[] {Session.AUTO_ACKNOWLEDGE, Session.SESSION_TRANSACTED}) {
+            Connection connection = cluster.jms(1, ASYNC);
+            Session session = connection.createSession(mode);
+            send(session, producer(session), texts);
+            if (session.getTransacted()) {
+                session.commit();
+            }
+            connection.close();
+            assertThat(queue.pollBatch(3).equals(texts)).isTrue();
+        }
+    }
+
     @Test
     void aDuplicateIsAcceptedAndOmitted() throws Exception {
         DistributedQueue<String> queue = queue();

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.amqp.AmqpCluster;
+import io.ngrid.amqp.Intercepted;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationTimeoutException;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,22 +25,12 @@ class UnknownOutcomeTest extends LinksFixture {
     }
 
     private static NGridNode timingOut(NGridNode node) {
-        return (NGridNode) Proxy.newProxyInstance(
-                NGridNode.class.getClassLoader(), new Class<?>[] {NGridNode.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("equals")) {
-                        return System.identityHashCode(proxy) == System.identityHashCode(arguments[0]);
-                    }
-                    try {
-                        Object result = method.invoke(node, arguments);
-                        return method.getName().equals("atomicallyAsync")
-                                ? ((CompletableFuture<?>) result).thenRun(() -> {
-                                    throw new OperationTimeoutException("no answer");
-                                })
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        return Intercepted.node(
+                node,
+                "step",
+                result -> ((CompletableFuture<?>) result).thenRun(() -> {
+                    throw new OperationTimeoutException("no answer");
+                }));
     }
 
     @Test

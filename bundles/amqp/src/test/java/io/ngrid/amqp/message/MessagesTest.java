@@ -17,6 +17,7 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Messages.Element;
 import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.Digests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;

@@ -7,11 +7,10 @@ import io.ngrid.amqp.Authenticator;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway.Counter;
+import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,6 @@ import org.apache.qpid.protonj2.types.security.SaslOutcome;
 import org.apache.qpid.protonj2.types.security.SaslResponse;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 
 class LoginTest extends ScriptedServer {
     @Test
@@ -162,16 +160,12 @@ class LoginTest extends ScriptedServer {
 
     @Test
     void aFloodOfFailuresIsLoggedInFewLines() {
-        List<String> levels = new ArrayList<>();
-        Logger log = (Logger) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-                    levels.add(method.getName());
-                    return null;
-                });
-        ThrottledLog throttled = new ThrottledLog(log);
-        for (int i = 0; i < 1_000; i++) {
-            throttled.warn("failed", null);
+        try (LogCapture log = LogCapture.start()) {
+            Events events = new Events();
+            for (int i = 0; i < 1_000; i++) {
+                events.loginFailed("flooder", "here", "wrong password", null);
+            }
+            assertThat(log.linesWith("flooder")).hasSize(Events.LINES_PER_MINUTE);
         }
-        assertThat(levels).hasSize(1_000).filteredOn("warn"::equals).hasSize(ThrottledLog.LINES_PER_MINUTE);
     }
 }
