@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Names;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,14 @@ class Level10IT extends ReleasedDataCases {
     Level10IT() {
         super(LEVEL_10);
         one.set("downtime.max=0"); // otherwise the age of the fixtures would end their delays and TTLs
+    }
+
+    /** The release has let the probe's publication for the east into a subscription that selects the south. */
+    @Override
+    List<String> expectedProbe() throws IOException {
+        return super.expectedProbe().stream()
+                .map(line -> line.replace("-events.selected [new east]", "-events.selected []"))
+                .toList();
     }
 
     /** The release has recorded its hash after every entry, so this also detects a deadline that takes effect at another entry. */

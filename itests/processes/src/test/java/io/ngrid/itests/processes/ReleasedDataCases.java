@@ -53,7 +53,7 @@ abstract class ReleasedDataCases {
         one.node(1).stop();
         start(release);
 
-        assertAllData();
+        assertAllData(recorded("probe.txt"));
     }
 
     /** If this build has no higher level, it still has to recover from a kill, and from its own checkpoint. */
@@ -84,7 +84,7 @@ abstract class ReleasedDataCases {
         NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
         start(CURRENT);
 
-        assertAllData(recorded("probe.txt").stream()
+        assertAllData(expectedProbe().stream()
                 .filter(line -> !line.startsWith("holder "))
                 .toList());
     }
@@ -107,7 +107,7 @@ abstract class ReleasedDataCases {
     final void assertLoadedOnline() throws IOException {
         assertElementsAndEntries();
         assertTimers(state());
-        List<String> expected = preservedOnline(recorded("probe.txt")).stream()
+        List<String> expected = preservedOnline(expectedProbe()).stream()
                 // The element that was in flight is ready again, with its two attempts.
                 .map(line -> line.replace("[redriven=1, ", "[redriven=1, in flight=3, "))
                 // An element that followed another of its key in flight waits for that one again.
@@ -120,7 +120,7 @@ abstract class ReleasedDataCases {
     }
 
     private void assertAllData() throws IOException {
-        assertAllData(recorded("probe.txt"));
+        assertAllData(expectedProbe());
     }
 
     private void assertAllData(List<String> probe) throws IOException {
@@ -220,6 +220,11 @@ abstract class ReleasedDataCases {
         Path copy = Files.createTempDirectory(one.directory(), "state-");
         NGridBackups.restore(one.checkpoint(1), new NodeId("node-1"), copy, file -> {});
         return Replay.of(copy, "node-1").last();
+    }
+
+    /** What this build must answer to the probe: the release's answers, in which a subclass corrects the wrong ones. */
+    List<String> expectedProbe() throws IOException {
+        return recorded("probe.txt");
     }
 
     private List<String> recorded(String file) throws IOException {
