@@ -87,13 +87,16 @@ final class Settler {
 
     /** Makes an element a dead letter. One that is a dead letter already stays, for other consumers. */
     CompletableFuture<Result> reject(Lease lease, String reason) {
-        if (feed.holdsDeadLetters() && !lease.stale) {
+        if (lease.stale) {
+            return discardStale(lease);
+        }
+        if (feed.holdsDeadLetters()) {
             exclusions.add(lease.delivery.sequence());
         }
-        return lease.stale ? discardStale(lease) : add(lease, Kind.REJECT, Duration.ZERO, reason);
+        return add(lease, Kind.REJECT, Duration.ZERO, reason);
     }
 
-    /** Returns an element and counts its attempt.  */
+    /** Returns an element and counts its attempt. */
     CompletableFuture<Result> fail(Lease lease, Duration delay, String reason) {
         return giveBack(lease, Kind.FAIL, delay, reason);
     }

@@ -261,9 +261,9 @@ final class ProducerLink implements LinkHandler {
         if (!isUsable() || awaitingRoom) {
             return;
         }
-        int due = credit.due(uncommitted.size() - exempt + resolving, target == null && isBlocked());
+        int due = credit.due(uncommitted.size() - exempt + resolving, isAnonymous() && isBlocked());
         if (due == 0) {
-            if (target == null && credit.outstanding() == 0 && exemption == null) {
+            if (isAnonymous() && credit.outstanding() == 0 && exemption == null) {
                 exemption = client.loop(link).schedule(ANONYMOUS_WAIT, this::exemptBlocked);
             }
         } else if (mayGrant()) {
@@ -379,12 +379,13 @@ final class ProducerLink implements LinkHandler {
                 .map(Lane::blocked)
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
-                .orElse(
-                        !awaitingRoom
-                                ? ""
-                                : allowsCredit()
-                                        ? "the connection has used its share of buffer.max"
-                                        : "too many messages are waiting for its destination");
+                .orElse(awaitingRoom ? creditWithheldReason() : "");
+    }
+
+    private String creditWithheldReason() {
+        return allowsCredit()
+                ? "the connection has used its share of buffer.max"
+                : "too many messages are waiting for its destination";
     }
 
     @Override
