@@ -56,7 +56,8 @@ record Row(String name, Phase phase, boolean isLatency, List<Contender> contende
                     "JMS: end to end",
                     system(Setup.NGRID_JMS, NO_GOAL, Trial::endToEnd),
                     system(Setup.RABBITMQ_JMS, 2, Trial::endToEnd),
-                    system(Setup.ARTEMIS_JMS, 1, Trial::endToEnd)),
+                    system(Setup.ARTEMIS_JMS, 1, Trial::endToEnd),
+                    system(Setup.RELEASE_JMS, 1, Trial::endToEnd)),
             throughput(
                     "delay of 1 ms: end to end",
                     system(Setup.NGRID_DELAYED, NO_GOAL, Trial::endToEnd),

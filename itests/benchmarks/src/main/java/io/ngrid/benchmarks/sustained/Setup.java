@@ -14,6 +14,7 @@ enum Setup {
     RELEASE,
     RELEASE_SMALL_HEAP,
     RELEASE_DELAYED,
+    RELEASE_JMS,
     RABBITMQ,
     RABBITMQ_LARGE,
     RABBITMQ_DELAYED,
@@ -28,7 +29,7 @@ enum Setup {
     String system() {
         return switch (this) {
             case NGRID, KARAF, SMALL_HEAP, NGRID_DELAYED, NGRID_JMS -> "NGrid";
-            case RELEASE, RELEASE_SMALL_HEAP, RELEASE_DELAYED -> Peer.NGRID_RELEASE.toString();
+            case RELEASE, RELEASE_SMALL_HEAP, RELEASE_DELAYED, RELEASE_JMS -> Peer.NGRID_RELEASE.toString();
             case ARTEMIS_JMS -> "Artemis";
             case RABBITMQ, RABBITMQ_LARGE, RABBITMQ_DELAYED, RABBITMQ_JMS -> "RabbitMQ";
             case BARE -> "bare log (ring)";
@@ -45,7 +46,7 @@ enum Setup {
     }
 
     boolean isJms() {
-        return this == NGRID_JMS || this == RABBITMQ_JMS || this == ARTEMIS_JMS;
+        return this == NGRID_JMS || this == RELEASE_JMS || this == RABBITMQ_JMS || this == ARTEMIS_JMS;
     }
 
     boolean isDelayed() {
@@ -78,8 +79,14 @@ enum Setup {
 
     Nodes create(Path directory) {
         return switch (this) {
-            case NGRID, NGRID_DELAYED, NGRID_JMS, SMALL_HEAP, RELEASE, RELEASE_SMALL_HEAP, RELEASE_DELAYED ->
-                new NGridProcesses(directory, this);
+            case NGRID,
+                    NGRID_DELAYED,
+                    NGRID_JMS,
+                    SMALL_HEAP,
+                    RELEASE,
+                    RELEASE_SMALL_HEAP,
+                    RELEASE_DELAYED,
+                    RELEASE_JMS -> new NGridProcesses(directory, this);
             case KARAF -> new KarafProcesses(directory);
             case ARTEMIS_JMS -> new ArtemisProcesses(directory, true);
             case RABBITMQ, RABBITMQ_LARGE, RABBITMQ_DELAYED, RABBITMQ_JMS -> new RabbitProcesses(directory, this);
