@@ -2,11 +2,16 @@ package io.ngrid.amqp;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.Policy;
+import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.SettingException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +36,7 @@ public final class AmqpConfig {
 
     private final Authenticator authenticator;
     private final Grants grants;
+    private final List<Map<String, String>> policies;
     private final String host;
     private final int port;
     private final boolean insecure;
@@ -113,6 +119,7 @@ public final class AmqpConfig {
         }
         authenticator = builder.authenticator != null ? builder.authenticator : (user, password) -> Set.of();
         grants = builder.grants.validated();
+        policies = List.copyOf(builder.policies);
     }
 
     private static long inRange(String key, long value, long min, long max) {
@@ -160,6 +167,16 @@ public final class AmqpConfig {
      */
     public Authenticator authenticator() {
         return authenticator;
+    }
+
+    /**
+     * Returns the policies; see {@link Builder#policy}.
+     *
+     * @return the keys of each, including {@code pattern}
+     * @since 1.6
+     */
+    public List<Map<String, String>> policies() {
+        return policies;
     }
 
     /**
@@ -476,6 +493,8 @@ public final class AmqpConfig {
     /** A builder for {@link AmqpConfig}. It is not thread-safe. */
     public static final class Builder {
         private final Grants grants = new Grants();
+        private final List<Map<String, String>> policies = new ArrayList<>();
+        private Policies checked = Policies.NONE;
         private @Nullable Authenticator authenticator;
         private String host = "127.0.0.1";
         private int port = DEFAULT_PORT;
@@ -533,6 +552,23 @@ public final class AmqpConfig {
          */
         public Builder role(String role, Permission permission, String... patterns) {
             grants.put(role, permission, List.of(patterns));
+            return this;
+        }
+
+        /**
+         * Adds a policy, which gives settings to the queues and subscriptions that clients create. The most specific pattern wins.
+         *
+         * @param pattern an address, with {@code *} for any text
+         * @param settings keys of a policy's file, such as {@code max.deliveries}, with their values
+         * @return this builder
+         * @throws ConfigurationException if a key or value is invalid, or another policy has the pattern
+         * @since 1.6
+         */
+        public Builder policy(String pattern, Map<String, String> settings) {
+            Map<String, String> keys = new HashMap<>(settings);
+            keys.put("pattern", pattern);
+            checked = checked.with(Policy.read(new ConfigFile(keys)));
+            policies.add(Map.copyOf(keys));
             return this;
         }
 

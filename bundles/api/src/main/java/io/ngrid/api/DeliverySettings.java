@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  *     {@link #DEFAULT_DEDUP_WINDOW}
  * @param topic the name of the {@link DistributedTopic} that the queue subscribes to; none if unset
  * @param filter the publications of that topic that enter the queue; all if unset
+ * @param redeliveryDelay the first pause before a failed message returns to a JMS or AMQP client, at most a day; that of
+ *     the AMQP server if unset
+ * @param redeliveryDelayMax the limit up to which that pause doubles, at most a day; that of the AMQP server if unset
+ * @param deadLetterExpired whether expired elements become dead letters; {@code false} if unset
+ * @param policy the pattern of the policy from which the queue has its settings; none if unset
  * @since 1.1
  */
 public record DeliverySettings(
@@ -28,7 +33,11 @@ public record DeliverySettings(
         @Nullable String deadLetters,
         @Nullable Duration dedupWindow,
         @Nullable String topic,
-        @Nullable HeaderFilter filter) {
+        @Nullable HeaderFilter filter,
+        @Nullable Duration redeliveryDelay,
+        @Nullable Duration redeliveryDelayMax,
+        @Nullable Boolean deadLetterExpired,
+        @Nullable String policy) {
     /**
      * The default of {@code dedup.window}.
      *
@@ -72,6 +81,55 @@ public record DeliverySettings(
         if (topic != null) {
             Names.check("topic", topic);
         }
+        checkPause("redelivery.delay", redeliveryDelay);
+        checkPause("redelivery.delay.max", redeliveryDelayMax);
+        if (policy != null && (policy.isBlank() || policy.length() > Names.MAX_NAME)) {
+            throw new ConfigurationException(
+                    "policy = " + Printable.value(policy) + "; allowed: 1 to " + Names.MAX_NAME + " characters");
+        }
+    }
+
+    private static void checkPause(String key, @Nullable Duration pause) {
+        if (pause != null && (pause.isNegative() || pause.compareTo(Duration.ofDays(1)) > 0)) {
+            throw new ConfigurationException(key + " = " + Printable.duration(pause) + "; allowed: 0 to 1 day");
+        }
+    }
+
+    /**
+     * Creates settings in which the last four are unset.
+     *
+     * @param maxDeliveries see the record
+     * @param elementTtl see the record
+     * @param capacityBytes see the record
+     * @param strict see the record
+     * @param deadLetters see the record
+     * @param dedupWindow see the record
+     * @param topic see the record
+     * @param filter see the record
+     * @since 1.5
+     */
+    public DeliverySettings(
+            @Nullable Integer maxDeliveries,
+            @Nullable Duration elementTtl,
+            @Nullable Long capacityBytes,
+            @Nullable Boolean strict,
+            @Nullable String deadLetters,
+            @Nullable Duration dedupWindow,
+            @Nullable String topic,
+            @Nullable HeaderFilter filter) {
+        this(
+                maxDeliveries,
+                elementTtl,
+                capacityBytes,
+                strict,
+                deadLetters,
+                dedupWindow,
+                topic,
+                filter,
+                null,
+                null,
+                null,
+                null);
     }
 
     /**
@@ -128,7 +186,11 @@ public record DeliverySettings(
                 deadLetters == null ? others.deadLetters : deadLetters,
                 dedupWindow == null ? others.dedupWindow : dedupWindow,
                 topic == null ? others.topic : topic,
-                filter == null ? others.filter : filter);
+                filter == null ? others.filter : filter,
+                redeliveryDelay == null ? others.redeliveryDelay : redeliveryDelay,
+                redeliveryDelayMax == null ? others.redeliveryDelayMax : redeliveryDelayMax,
+                deadLetterExpired == null ? others.deadLetterExpired : deadLetterExpired,
+                policy == null ? others.policy : policy);
     }
 
     /**
@@ -139,7 +201,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withMaxDeliveries(@Nullable Integer value) {
-        return new DeliverySettings(value, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
+        return copy(value, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -149,8 +211,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withElementTtl(@Nullable Duration value) {
-        return new DeliverySettings(
-                maxDeliveries, value, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
+        return copy(maxDeliveries, value, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -160,7 +221,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withCapacityBytes(@Nullable Long value) {
-        return new DeliverySettings(maxDeliveries, elementTtl, value, strict, deadLetters, dedupWindow, topic, filter);
+        return copy(maxDeliveries, elementTtl, value, strict, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -171,8 +232,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
-        return new DeliverySettings(
-                maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
+        return copy(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -182,8 +242,7 @@ public record DeliverySettings(
      * @return the new settings
      */
     public DeliverySettings withDeadLetters(@Nullable String value) {
-        return new DeliverySettings(
-                maxDeliveries, elementTtl, capacityBytes, strict, value, dedupWindow, topic, filter);
+        return copy(maxDeliveries, elementTtl, capacityBytes, strict, value, dedupWindow, topic, filter);
     }
 
     /**
@@ -194,8 +253,7 @@ public record DeliverySettings(
      * @since 1.4
      */
     public DeliverySettings withDedupWindow(@Nullable Duration value) {
-        return new DeliverySettings(
-                maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, value, topic, filter);
+        return copy(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, value, topic, filter);
     }
 
     /**
@@ -206,8 +264,7 @@ public record DeliverySettings(
      * @since 1.5
      */
     public DeliverySettings withTopic(@Nullable String value) {
-        return new DeliverySettings(
-                maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, value, filter);
+        return copy(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, value, filter);
     }
 
     /**
@@ -218,7 +275,83 @@ public record DeliverySettings(
      * @since 1.5
      */
     public DeliverySettings withFilter(@Nullable HeaderFilter value) {
+        return copy(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, value);
+    }
+
+    /**
+     * Returns a copy with another first pause before a redelivery to a client.
+     *
+     * @param value the pause, or null to leave it unset
+     * @return the copy
+     * @since 1.6
+     */
+    public DeliverySettings withRedeliveryDelay(@Nullable Duration value) {
+        return copy(value, redeliveryDelayMax, deadLetterExpired, policy);
+    }
+
+    /**
+     * Returns a copy with another limit for the pause before a redelivery to a client.
+     *
+     * @param value the limit, or null to leave it unset
+     * @return the copy
+     * @since 1.6
+     */
+    public DeliverySettings withRedeliveryDelayMax(@Nullable Duration value) {
+        return copy(redeliveryDelay, value, deadLetterExpired, policy);
+    }
+
+    /**
+     * Returns a copy that keeps or drops expired elements.
+     *
+     * @param value whether they become dead letters, or null to leave it unset
+     * @return the copy
+     * @since 1.6
+     */
+    public DeliverySettings withDeadLetterExpired(@Nullable Boolean value) {
+        return copy(redeliveryDelay, redeliveryDelayMax, value, policy);
+    }
+
+    /**
+     * Returns a copy that names another policy as the source of the settings.
+     *
+     * @param value the pattern of the policy, or null to leave it unset
+     * @return the copy
+     * @since 1.6
+     */
+    public DeliverySettings withPolicy(@Nullable String value) {
+        return copy(redeliveryDelay, redeliveryDelayMax, deadLetterExpired, value);
+    }
+
+    private DeliverySettings copy(
+            @Nullable Duration delay,
+            @Nullable Duration delayMax,
+            @Nullable Boolean expired,
+            @Nullable String pattern) {
         return new DeliverySettings(
-                maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, value);
+                maxDeliveries,
+                elementTtl,
+                capacityBytes,
+                strict,
+                deadLetters,
+                dedupWindow,
+                topic,
+                filter,
+                delay,
+                delayMax,
+                expired,
+                pattern);
+    }
+
+    private DeliverySettings copy(
+            @Nullable Integer max,
+            @Nullable Duration ttl,
+            @Nullable Long bytes,
+            @Nullable Boolean ordered,
+            @Nullable String letters,
+            @Nullable Duration window,
+            @Nullable String source,
+            @Nullable HeaderFilter selection) {
+        return new DeliverySettings(max, ttl, bytes, ordered, letters, window, source, selection)
+                .copy(redeliveryDelay, redeliveryDelayMax, deadLetterExpired, policy);
     }
 }

@@ -6,6 +6,7 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.settings.Value;
@@ -69,7 +70,8 @@ record ListenerSettings(@Nullable String queue, @Nullable Topic topic, ConsumerS
 
     private static ListenerSettings read(ConfigFile properties) {
         ConsumerSettings defaults = ConsumerSettings.DEFAULT;
-        String name = properties.read(QUEUE, Value.text("name of a queue").map(queue -> Names.check("queue", queue)));
+        String name = properties.read(
+                QUEUE, Value.text("name of a queue").map(queue -> Names.check("queue", Escapes.ofInput(queue))));
         long concurrency = properties.read(
                 "ngrid.concurrency", Value.number(1, ConsumerSettings.MAX_CONCURRENCY), (long) defaults.concurrency());
         ConsumerSettings prefetching = properties.read("ngrid.prefetch", prefetch(defaults), defaults);

@@ -101,6 +101,31 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
                 required = false,
                 description = "Publications of the topic that enter this queue, such as region=eu|us, type=order.")
         String filter() default "all";
+
+        @AttributeDefinition(
+                name = "redelivery.delay",
+                required = false,
+                description =
+                        "Pause before a failed message returns to a JMS or AMQP client; none for that of the server.")
+        String redelivery_delay() default "";
+
+        @AttributeDefinition(
+                name = "redelivery.delay.max",
+                required = false,
+                description = "Limit up to which that pause doubles; none for that of the server.")
+        String redelivery_delay_max() default "";
+
+        @AttributeDefinition(
+                name = "expiry.policy",
+                description = "What happens to an expired element.",
+                options = {@Option("drop"), @Option("dead-letter")})
+        String expiry_policy() default "drop";
+
+        @AttributeDefinition(
+                required = false,
+                description =
+                        "Pattern of the policy that the queue follows; with none, ngrid:policy-apply keeps its settings.")
+        String policy() default "";
     }
 
     private final GridObjects<TopicSettings> topics;

@@ -315,8 +315,8 @@ class CallbackMisbehaviourTest {
             Stream.of(type.getConstructors())
                     .forEach(constructor -> found.addAll(List.of(constructor.getParameterTypes())));
             for (Method method : type.getMethods()) {
-                if (type == NodeView.class && method.getName().equals("completeConsumers")) {
-                    continue; // only the management bundle calls it
+                if (type == NodeView.class && method.getName().matches("completeConsumers|reportPolicies")) {
+                    continue; // only the management bundle calls them
                 }
                 found.addAll(List.of(method.getParameterTypes()));
                 if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {

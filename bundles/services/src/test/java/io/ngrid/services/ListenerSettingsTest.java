@@ -119,7 +119,7 @@ class ListenerSettingsTest {
                 "queue=q capacity.bytes=1M # ngrid.capacity.bytes = 1M is not allowed; allowed: only together with ngrid.topic",
                 "topic=t subscription=s capacity.bytes=1M # set capacity.bytes of the queue t.s instead",
                 "topic=t subscription= # for a temporary subscription, omit the property",
-                "topic=t subscription=a/b # ngrid.subscription = a/b is not allowed",
+                "topic=t subscription=a*b # ngrid.subscription = a*b is not allowed",
                 "topic=t subscripton=s # ngrid.subscripton = s is not allowed; allowed: the keys",
                 "topic=t filter=region # ngrid.filter = region is not allowed; allowed: all, or conditions on headers",
                 "topic=topic:t # ngrid.topic = topic:t is not allowed",
@@ -162,7 +162,7 @@ class ListenerSettingsTest {
         "ngrid.retry.delay.max, 31d, at most 30d",
         "ngrid.shutdown.grace, 61m, 0s to 1h",
         "ngrid.concurency, 4, 'the keys ngrid.queue, ngrid.concurrency, ngrid.prefetch, ngrid.lease, ngrid.handling.max'",
-        "ngrid.queue, or/ders, name of a queue"
+        "ngrid.queue, or*ders, name of a queue"
     })
     void errorNamesListenerPropertyValueAndAllowedValues(String key, String value, String allowed) {
         Map<String, String> properties = new java.util.TreeMap<>(Map.of("ngrid.queue", "orders"));

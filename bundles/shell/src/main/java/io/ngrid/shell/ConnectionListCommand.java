@@ -19,6 +19,7 @@ public final class ConnectionListCommand extends TableCommand {
 
     @Option(name = "--destination", description = "Show only the connections that use this queue or topic")
     @Completion(DestinationCompleter.class)
+    @Destination
     private String destination = "";
 
     @Option(name = "--blocked", description = "Show only the connections that have a blocked producer")

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumerListCommand extends TableCommand {
     @Argument(index = 0, name = "queue", description = "Name of a queue; defaults to all")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private @Nullable String queue;
 
     @Override

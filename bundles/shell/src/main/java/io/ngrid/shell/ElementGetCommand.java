@@ -14,6 +14,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class ElementGetCommand extends TableCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String queue;
 
     @Argument(index = 1, name = "sequence", required = true, description = "Sequence of the element, from element-list")

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ElementListCommand extends TableCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String queue;
 
     @Option(

@@ -14,6 +14,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class ElementMoveAllCommand extends BulkCommand {
     @Option(name = "--to", required = true, description = "Name of a queue with a compatible codec")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String target;
 
     public ElementMoveAllCommand() {

@@ -13,6 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class ElementMoveCommand extends ElementCommand {
     @Argument(index = 2, name = "target", required = true, description = "Name of a queue with a compatible codec")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String target;
 
     @Override

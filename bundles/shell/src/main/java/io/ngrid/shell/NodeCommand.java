@@ -8,6 +8,7 @@ import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
@@ -44,6 +45,7 @@ abstract class NodeCommand implements Action {
     @Override
     public final @Nullable Object execute() throws CommandException {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), role());
+        Destination.Fields.escape(this);
         Output out = Terminals.output(session);
         if (management == null) {
             String reason = MissingNode.reason(context);
@@ -95,6 +97,10 @@ abstract class NodeCommand implements Action {
 
     final ConnectionOperations connections() {
         return management().connections(CurrentUser.actor());
+    }
+
+    final PolicyOperations policies() {
+        return management().policies(CurrentUser.actor());
     }
 
     final SearchOperations searches() {

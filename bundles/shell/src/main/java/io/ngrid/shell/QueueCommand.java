@@ -7,5 +7,6 @@ import org.apache.karaf.shell.api.action.Completion;
 abstract class QueueCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
+    @Destination
     String queue;
 }

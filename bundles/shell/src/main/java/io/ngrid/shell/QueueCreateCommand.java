@@ -11,6 +11,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description = "Creates a queue on all nodes, even if a queue of that name was deleted")
 public final class QueueCreateCommand extends QueueSettingsCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
+    @Destination
     private String queue;
 
     @Override

@@ -22,6 +22,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class QueueInfoCommand extends TableCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String queue;
 
     @Option(name = "--max", description = "Maximum number of dead letters to show, 1 to 10,000")

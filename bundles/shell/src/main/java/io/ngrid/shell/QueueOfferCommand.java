@@ -12,6 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class QueueOfferCommand extends OfferOptionsCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String queue;
 
     @Argument(index = 1, name = "text", required = true, description = "The element")

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueRedriveCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue, without .dlq")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String queue;
 
     @Option(name = "--max", description = "Maximum number of dead letters to move; defaults to all")

@@ -10,6 +10,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class QueueResumeCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(PausedQueueCompleter.class)
+    @Destination
     private String queue;
 
     @Override

@@ -15,6 +15,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class QueueSetCommand extends QueueSettingsCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
+    @Destination
     private String queue;
 
     @Override

@@ -22,12 +22,14 @@ public final class RestoreCommand extends NodeCommand {
     private String directory;
 
     @Option(name = "--queue", description = "Restore only this queue, or with topic:NAME a topic and its subscriptions")
+    @Destination
     private @Nullable String queue;
 
     @Option(name = "--map", description = "Restore only this map")
     private @Nullable String map;
 
     @Option(name = "--as", description = "New name for the selected queue or map")
+    @Destination
     private @Nullable String as;
 
     @Option(name = "--append", description = "Add to queues and maps that are not empty")

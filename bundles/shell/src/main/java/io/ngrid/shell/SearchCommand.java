@@ -16,6 +16,7 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
 abstract class SearchCommand extends TableCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue, without .dlq")
     @Completion(QueueNameCompleter.class)
+    @Destination
     String queue;
 
     @Argument(index = 1, name = "text", description = "Text that an element must contain, ignoring case")

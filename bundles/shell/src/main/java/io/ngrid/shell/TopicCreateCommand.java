@@ -11,6 +11,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description = "Creates a topic on all nodes, even if a topic of that name was deleted")
 public final class TopicCreateCommand extends TopicSettingsCommand {
     @Argument(index = 0, name = "topic", required = true, description = "Name of the topic")
+    @Destination
     private String topic;
 
     @Override

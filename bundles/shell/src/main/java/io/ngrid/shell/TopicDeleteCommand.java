@@ -16,6 +16,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class TopicDeleteCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "topic", required = true, description = "Name of the topic")
     @Completion(TopicNameCompleter.class)
+    @Destination
     private String topic;
 
     @Override

@@ -15,6 +15,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class TopicInfoCommand extends TableCommand {
     @Argument(index = 0, name = "topic", required = true, description = "Name of the topic")
     @Completion(TopicNameCompleter.class)
+    @Destination
     private String topic;
 
     private record Info(TopicSummary topic, Map<String, String> settings) {}

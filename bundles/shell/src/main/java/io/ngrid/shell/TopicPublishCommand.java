@@ -13,6 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class TopicPublishCommand extends OfferOptionsCommand {
     @Argument(index = 0, name = "topic", required = true, description = "Name of the topic")
     @Completion(TopicNameCompleter.class)
+    @Destination
     private String topic;
 
     @Argument(index = 1, name = "text", required = true, description = "The element")

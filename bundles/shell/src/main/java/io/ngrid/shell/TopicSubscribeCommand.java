@@ -13,9 +13,11 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class TopicSubscribeCommand extends SubscriptionSettingsCommand {
     @Argument(index = 0, name = "topic", required = true, description = "Name of the topic")
     @Completion(TopicNameCompleter.class)
+    @Destination
     private String topic;
 
     @Argument(index = 1, name = "name", required = true, description = "Name of the subscription")
+    @Destination
     private String name;
 
     @Override

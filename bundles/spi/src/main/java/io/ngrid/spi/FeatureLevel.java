@@ -25,7 +25,7 @@ package io.ngrid.spi;
  * recreated queue; delays and TTLs that run through a leadership transfer; the memory budget; last errors; actions on all matches of a
  * search</td></tr>
  *   <tr><td>11</td><td>the provenance of subscriptions; lost deliveries that cost no attempt; the outcomes of
- * the sends and commits of clients</td></tr>
+ * the sends and commits of clients; policies, and dead letters that are sent or have expired</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -118,6 +118,9 @@ public final class FeatureLevel {
 
     /** The lost deliveries of a gateway cost no attempt, and its steps can record a sequence that is executed at most once. */
     public static final int CLIENT_FAILOVER = 11;
+
+    /** Queues can have a backoff for clients, a policy and dead letters for expired elements, and clients can send dead letters. */
+    public static final int CONVENTIONS = 11;
 
     /** The highest level that this version supports. */
     public static final int LATEST = 11;

@@ -18,6 +18,10 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.Policy;
+import io.ngrid.spi.gateway.PolicyHolder;
+import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.FakeGateway;
@@ -60,10 +64,17 @@ final class ManagedNode implements AutoCloseable {
     /** Acquisitions raise the tokens too, but far less than this. */
     private static final long TOKEN_STEP = 1_000_000;
 
+    private static final class GatewayWithPolicy extends FakeGateway implements PolicyHolder {
+        @Override
+        public Policies policies() {
+            return Policies.NONE.with(Policy.read(new ConfigFile(Map.of("pattern", "*", "capacity", "100"))));
+        }
+    }
+
     private record State(Map<String, Map<Effect, Object>> objects, Map<Effect, Object> others) {}
 
     final NodeView view;
-    final FakeGateway gateway = new FakeGateway();
+    final FakeGateway gateway = new GatewayWithPolicy();
     private final NGridNode node;
     private final Path directory;
     private final List<Long> sequences = new ArrayList<>();
@@ -142,7 +153,7 @@ final class ManagedNode implements AutoCloseable {
         node.topics().forEach(topic -> node.deleteTopic(topic.name(), true));
         node.maps().forEach(map -> node.deleteMap(map.name(), true));
         node.createQueue(QueueSettings.of("q", "string"));
-        node.createQueue(QueueSettings.of("paused", "string"));
+        node.createQueue(QueueSettings.of("paused", "string").with(DeliverySettings.UNSET.withPolicy("*")));
         node.createTopic(TopicSettings.of("t", "string"));
         node.createQueue(QueueSettings.of("t.s", "string").with(DeliverySettings.UNSET.withTopic("t")));
         temporary.forEach(TemporaryQueue::close);

@@ -77,6 +77,8 @@ final class ManagementOperations {
                     "queue-info --json TEMPORARY",
                     "Cluster.showTemporaryQueue TEMPORARY 0",
                     "GET queue queue=TEMPORARY"),
+            reads("policy-list", "policy-apply --dry-run", "policy-apply --force other"),
+            row(SETTINGS, "policy-apply --force"),
             reads("gateway-info", "connection-list", "connection-list --json", "connection-info CONNECTION"),
             reads("Gateway(fake).findConnections alice", "Gateway(fake).showConnection CONNECTION"),
             reads("Gateway(fake).readConnections alice 1", "Gateway(fake).readLinks CONNECTION"),

@@ -170,6 +170,12 @@ final class MessagingConsumers {
             // Two writes of one turn share an entry.
             workload.write(node, new CompositeAction.Atomically(List.of(), List.of(check, new DeliveryAction.Ack(id))));
             workload.write(node, new CompositeAction.Atomically(List.of(), List.of(check, workload.offer(RANKED))));
+            // The second part undoes the first if the queue is full.
+            Action letter = new DeliveryAction.SendDeadLetter(
+                    RANKED, workload.offer(RANKED).element());
+            workload.write(
+                    node, new CompositeAction.Atomically(List.of(), List.of(check, letter, workload.offer(RANKED))));
+            workload.keepExpired(node, gateways.nextBoolean());
         } // otherwise the lease expires
     }
 

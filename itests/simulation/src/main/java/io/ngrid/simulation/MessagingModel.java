@@ -167,6 +167,10 @@ final class MessagingModel {
             return queue.receiveFollowing(receive);
         } else if (queue.isTemporary()) {
             return new Result.Failed(Result.Reason.NOT_ALLOWED, "");
+        } else if (action instanceof DeliveryAction.SendDeadLetter sent) {
+            cases.add(MessagingCase.DEAD_LETTER_SENT); // [Q49]
+            queue.addDeadLetter(content(sent.body().toArray()));
+            return new Result.Flag(true);
         }
         ((DeliveryAction.AddDeadLetters) action).bodies().forEach(body -> queue.addDeadLetter(content(body)));
         return new Result.Flag(true);

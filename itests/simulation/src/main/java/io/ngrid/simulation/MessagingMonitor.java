@@ -59,6 +59,8 @@ final class MessagingMonitor {
             return step.steps().isEmpty() ? "" : queueOf(step.steps().get(0));
         } else if (action instanceof CompositeAction.CheckCodec check) {
             return check.queue();
+        } else if (action instanceof DeliveryAction.SendDeadLetter sent) {
+            return sent.queue();
         } else if (action instanceof CompositeAction.OfferEach batch) {
             return batch.offers().get(0).queue();
         } else if (action instanceof QueueAction.OfferWith offer) {

@@ -164,6 +164,14 @@ final class MessagingWorkload {
         }
     }
 
+    /** Changes what happens to the expired elements of a queue [Q48]. */
+    void keepExpired(SimulatedNode node, boolean kept) {
+        QueueSettings ranked = CONSUMED.get(0);
+        write(
+                node,
+                new CatalogAction.DefineQueue(ranked.with(ranked.deliveries().withDeadLetterExpired(kept)), true));
+    }
+
     private void changeCatalog(SimulatedNode node) {
         int kind = random.nextInt(8);
         QueueSettings refiltered =

@@ -381,6 +381,9 @@ final class ModelQueue {
         if (element.attempts > 0) {
             cases.add(MessagingCase.EXPIRED_AFTER_ATTEMPT);
             deadLetter(element);
+        } else if (Boolean.TRUE.equals(settings.deliveries().deadLetterExpired())) {
+            cases.add(MessagingCase.EXPIRED_AND_KEPT); // [Q48]
+            deadLetter(element);
         } else {
             expired++;
             remove(element);

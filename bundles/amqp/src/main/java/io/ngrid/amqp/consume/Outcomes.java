@@ -4,9 +4,11 @@ import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.transaction.Work;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.spi.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -220,8 +222,13 @@ final class Outcomes {
         if (attempt <= 1) {
             return Duration.ZERO;
         }
-        return Backoff.doubled(
-                client.config().redeliveryDelay(), attempt - 2, client.config().redeliveryDelayMax());
+        DeliverySettings queue = feed.deliveries();
+        Duration first = Objects.requireNonNullElse(
+                queue.redeliveryDelay(), client.config().redeliveryDelay());
+        Duration max = Objects.requireNonNullElse(
+                queue.redeliveryDelayMax(),
+                Collections.max(List.of(first, client.config().redeliveryDelayMax())));
+        return Backoff.doubled(Collections.min(List.of(first, max)), attempt - 2, max);
     }
 
     private static String detail(@Nullable ErrorCondition error) {

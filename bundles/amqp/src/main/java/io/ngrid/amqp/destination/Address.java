@@ -2,7 +2,9 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Addresses;
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -26,7 +28,7 @@ record Address(String text, Kind kind) {
         UNSPECIFIED
     }
 
-    /** Reads an address. Only a client that does not state the kind otherwise can give it as a prefix. */
+    /** Reads an address. If its client states the kind too, only {@link #unprefixed} can tell whether a prefix is one. */
     static Address of(@Nullable String text, Kind stated) {
         if (text == null || text.isEmpty()) {
             throw new Refusal(AmqpError.NOT_FOUND, "The address is missing: name a queue or topic.");
@@ -41,6 +43,18 @@ record Address(String text, Kind kind) {
         return stated == Kind.UNSPECIFIED && prefix.lookingAt()
                 ? of(text.substring(prefix.end()), prefix.group(1).equals("topic") ? Kind.TOPIC : Kind.QUEUE)
                 : new Address(text, stated);
+    }
+
+    /** Returns the address that this one stands for on a node; see {@link Addresses#withoutPrefix}. */
+    Address unprefixed(GatewayNode node) {
+        Addresses.Unprefixed plain =
+                kind == Kind.TEMPORARY ? null : Addresses.withoutPrefix(node, text, kind == Kind.TOPIC);
+        return plain == null ? this : new Address(plain.address(), plain.topic() ? Kind.TOPIC : Kind.QUEUE);
+    }
+
+    /** Returns the name of its topic, with {@code topic:}, or else that of its queue. */
+    String qualifiedName() {
+        return kind == Kind.TOPIC ? Names.ofTopic(name()) : name();
     }
 
     /** Returns the name in the cluster, without {@code topic:}. */

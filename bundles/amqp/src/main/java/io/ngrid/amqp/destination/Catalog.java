@@ -1,7 +1,6 @@
 package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
@@ -42,9 +41,10 @@ final class Catalog {
     }
 
     /** Creates a queue or topic, unless it has been deleted. Returns the settings that have won if others create it too. Blocks. */
-    static QueueSettings create(GatewayNode node, String name) {
+    static QueueSettings create(GatewayNode node, QueueSettings settings) {
+        String name = settings.name();
         try {
-            var unused = open(node, QueueSettings.of(name, Messages.AMQP)).sizeAsLong();
+            var unused = node.queue(settings, Codecs.bytes()).sizeAsLong();
         } catch (ConfigurationException e) {
             catchUp(node);
             return node.queueSettings(name)

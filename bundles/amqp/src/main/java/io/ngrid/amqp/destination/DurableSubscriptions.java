@@ -1,8 +1,11 @@
 package io.ngrid.amqp.destination;
 
+import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
@@ -62,7 +65,7 @@ final class DurableSubscriptions {
                         AmqpError.NOT_FOUND,
                         "No AMQP client has created the durable " + id
                                 + ", or an operator has changed it. Only an administrator can delete a declared one."));
-        rules.checkUse(found, shared);
+        rules.checkUse(id, found, shared);
         return found;
     }
 
@@ -77,7 +80,7 @@ final class DurableSubscriptions {
         Subscription own = id.among(named).orElse(null);
         Plan plan;
         if (own == null) {
-            plan = onNewTopic(node, id, topic, selector, named);
+            plan = onNewTopic(node, id, topic, selector, named.isEmpty() ? adoptable(node, id, topic) : named);
         } else {
             Selector stored = directory.selectors.of(own.settings());
             plan = stored.isSameAs(selector)
@@ -85,7 +88,7 @@ final class DurableSubscriptions {
                     : new Plan(own.name(), selector, null, own);
         }
         if (plan.joined() != null) {
-            rules.checkUse(plan.joined(), shared);
+            rules.checkUse(id, plan.joined(), shared);
         } else if (node.wasDeletedByOperator(plan.queue())) {
             rules.checkRecreation(
                     id,
@@ -98,6 +101,17 @@ final class DurableSubscriptions {
             rules.checkDeletion(plan.replaced());
         }
         return plan;
+    }
+
+    /** Any client can choose any ID, so it needs the permission on the name even without {@code strict.access}. */
+    private List<Subscription> adoptable(GatewayNode node, SubscriptionId id, String topic) {
+        return id
+                .declaredQueue(topic)
+                .flatMap(node::subscription)
+                .filter(found -> found.topic().equals(topic) && !found.isOfClient())
+                .filter(found -> client.rights().allows(Permission.CONSUME, Addresses.toAddress(found.name())))
+                .stream()
+                .toList();
     }
 
     /** Joins a declared subscription, or chooses a free name. Either replaces the client's subscription to another topic. */
@@ -146,7 +160,10 @@ final class DurableSubscriptions {
             // A replacement keeps the limits that an operator has set.
             QueueSettings settings = replaced != null && replaced.name().equals(plan.queue())
                     ? replaced.settings()
-                    : QueueSettings.of(plan.queue(), codec);
+                    : client.policies()
+                            .applyTo(
+                                    QueueSettings.of(plan.queue(), codec).with(DeliverySettings.UNSET.withTopic(topic)),
+                                    node.featureLevel());
             HeaderFilter filter = HeaderFilter.selector(Selectors.text(selector));
             node.subscribe(
                     settings.with(settings.deliveries().withTopic(topic).withFilter(filter)), rules.provenance(shared));

@@ -2,6 +2,7 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,9 @@ public interface Feed {
 
     /** Returns the name of the queue's codec. */
     String codec();
+
+    /** Returns the settings that the queue has now, as far as the node knows. */
+    DeliverySettings deliveries();
 
     /** Returns what a message must match to be delivered. */
     Selector selector();

@@ -89,7 +89,7 @@ final class Feeds {
         return attach.holdings
                 .step(node -> node.subscription(
                                 node.origin(queue).map(QueueSettings::name).orElse(queue))
-                        .filter(found -> !request.copying() && SubscriptionId.isOfClient(found)))
+                        .filter(found -> !request.copying() && found.isOfClient()))
                 .thenCompose(found -> {
                     if (found.isEmpty()) {
                         return CompletableFuture.completedFuture(queue);
@@ -196,7 +196,7 @@ final class Feeds {
                     // permission.
                     node.subscription(queue)
                             .ifPresent(found ->
-                                    attach.require(() -> rules.checkUse(found, !terms.equals(Holders.EXCLUSIVE))));
+                                    attach.require(() -> rules.checkUse(id, found, !terms.equals(Holders.EXCLUSIVE))));
                     attached.set(queue);
                     return subscriptionFeed(node, attach, address, settings, directory.selectors.of(settings), null);
                 }));

@@ -4,6 +4,7 @@ import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
@@ -108,6 +109,12 @@ final class QueueFeed implements Feed {
     @Override
     public String codec() {
         return settings.codec();
+    }
+
+    @Override
+    public DeliverySettings deliveries() {
+        GatewayNode node = grid.node();
+        return (node == null ? settings : node.queueSettings(name()).orElse(settings)).deliveries();
     }
 
     @Override

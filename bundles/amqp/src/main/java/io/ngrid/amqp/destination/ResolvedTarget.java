@@ -56,7 +56,8 @@ final class ResolvedTarget implements Target {
                         name -> node.queueSettings(name).orElse(resolved).codec());
         Messages.Element element = Messages.toElement(
                 message, codec, client.config().deduplicateByMessageId(), isTopic() ? client.containerId() : null);
-        OfferOptions options = element.options().withDuplicateOmitted();
+        OfferOptions options =
+                Messages.withUnprefixedReply(node, message, element.options()).withDuplicateOmitted();
         if (temporaryTopic) {
             return new AtomicPart.OfferWithOptions(
                     Names.ofTopic(TemporaryTopics.CARRIER),

@@ -1,9 +1,9 @@
 package io.ngrid.amqp.destination;
 
+import io.ngrid.amqp.message.Addresses;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.Digests;
-import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.gateway.Subscription;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +54,12 @@ record SubscriptionId(@Nullable String clientId, String name, boolean durable) {
         return (start.endsWith(".") ? start.substring(0, start.length() - 1) : start) + end;
     }
 
+    /** Returns {@code TOPIC.CLIENT.NAME}, under which an operator can declare it, if it has a client ID. */
+    Optional<String> declaredQueue(String topic) {
+        return Optional.ofNullable(clientId)
+                .map(client -> Addresses.toName(Addresses.toAddress(topic) + "." + client + "." + name));
+    }
+
     /** Returns the names that its queue can have, the preferred one first. */
     Stream<String> queues(String topic) {
         return Stream.concat(nativeQueue(topic).stream(), Stream.of(queue(topic)));
@@ -65,14 +71,8 @@ record SubscriptionId(@Nullable String clientId, String name, boolean durable) {
         return subscriptions.stream()
                 .filter(each ->
                         each.name().endsWith(end) || nativeQueue(each.topic()).equals(Optional.of(each.name())))
-                .filter(SubscriptionId::isOfClient)
+                .filter(Subscription::isOfClient)
                 .min(Comparator.comparingLong(Subscription::created));
-    }
-
-    /** Without a provenance, a selector counts as the mark of a client, because clients always store one. */
-    static boolean isOfClient(Subscription subscription) {
-        Provenance provenance = subscription.provenance();
-        return provenance == null ? Catalog.selector(subscription.settings()).isPresent() : provenance.isOfClient();
     }
 
     private String readable() {

@@ -9,6 +9,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.gateway.Subscription;
+import java.util.Optional;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
 /** What one client's user may do with durable subscriptions. Each check throws a {@link Refusal}. Thread-safe. No method blocks. */
@@ -28,7 +29,10 @@ final class SubscriptionRules {
     }
 
     /** @param shared whether the client asks for a shared subscription, which does not make an unshared one shared */
-    void checkUse(Subscription subscription, boolean shared) {
+    void checkUse(SubscriptionId id, Subscription subscription, boolean shared) {
+        if (id.declaredQueue(subscription.topic()).equals(Optional.of(subscription.name()))) {
+            client.rights().check(Permission.CONSUME, Addresses.toAddress(subscription.name()));
+        }
         Provenance provenance = subscription.provenance();
         check(subscription, shared && provenance != null && provenance.kind() == Provenance.Kind.SHARED);
     }
@@ -41,7 +45,7 @@ final class SubscriptionRules {
         client.rights().check(Permission.CONSUME, Addresses.toAddress(subscription.topic()));
         Provenance provenance = subscription.provenance();
         boolean mayBeOwn = provenance == null
-                ? SubscriptionId.isOfClient(subscription)
+                ? subscription.isOfClient()
                 : provenance.user().equals(user);
         if (!topicSuffices && !mayBeOwn) {
             client.rights().checkIfStrict(Permission.CONSUME, Addresses.toAddress(subscription.name()));

@@ -2,6 +2,7 @@ package io.ngrid.amqp.link;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.api.ClientGateway;
+import io.ngrid.spi.gateway.Policies;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -24,6 +25,9 @@ public interface Client {
 
     /** Returns the server's configuration. Any thread. */
     AmqpConfig config();
+
+    /** Returns the settings for the destinations that it creates now. Any thread. */
+    Policies policies();
 
     /** Returns the AMQP connection, for what the client has declared in its open frame. */
     Connection connection();

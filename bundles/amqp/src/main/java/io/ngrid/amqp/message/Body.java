@@ -145,6 +145,7 @@ final class Body {
                 AmqpError.PRECONDITION_FAILED,
                 "The destination has the codec " + codec + ", which cannot hold " + body + ". Send "
                         + (isTextCodec(codec) ? "text" : "bytes in the format of the codec")
-                        + ", or use a destination with the codec ngrid.amqp.");
+                        + ". To accept all types of messages, declare the destination with codec = ngrid.amqp, and run ngrid:queue-set"
+                        + " or ngrid:topic-set with --codec ngrid.amqp while it is empty. A policy gives a queue settings without declaring it.");
     }
 }

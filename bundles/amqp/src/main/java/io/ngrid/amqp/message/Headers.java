@@ -1,6 +1,7 @@
 package io.ngrid.amqp.message;
 
 import io.ngrid.api.Names;
+import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.selector.MessageIds;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ final class Headers {
     private static final String MESSAGE_ID = "JMSMessageID";
     private static final String CORRELATION_ID = "JMSCorrelationID";
     private static final String TYPE = "JMSType";
-    private static final String REPLY_TO = "JMSReplyTo";
+    static final String REPLY_TO = "JMSReplyTo";
 
     /** How clients without JMS state the kind of a destination. */
     private static final Pattern PREFIXED = Pattern.compile("(?s)(queue|topic):(?://)?+(.+)");
@@ -71,6 +72,15 @@ final class Headers {
         }
         Matcher prefixed = PREFIXED.matcher(address);
         return prefixed.matches() ? name(prefixed.group(2), prefixed.group(1).equals("topic")) : name(address, false);
+    }
+
+    /** Returns null unless the reply address has both a kind and a prefix. */
+    static @Nullable String unprefixedReplyName(GatewayNode node, Message message) {
+        String address = message.text(Section.REPLY_TO);
+        Addresses.Unprefixed plain = address != null && message.annotation(Message.REPLY_TO_TYPE) instanceof Number type
+                ? Addresses.withoutPrefix(node, address, type.intValue() == Message.TOPIC)
+                : null;
+        return plain == null ? null : name(plain.address(), plain.topic());
     }
 
     private static String name(String address, boolean topic) {

@@ -7,7 +7,9 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueElement;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.gateway.GatewayDelivery;
+import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.selector.Publication;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,17 @@ public final class Messages {
         Body body = Body.of(message, codec);
         byte[] rest = Attachment.around(message.bytes(), body.gaps, sender);
         return new Element(body.payload, options.withAttachment(rest, Headers.of(message)));
+    }
+
+    /** Lets workers find the reply destination of a client that puts a prefix before its addresses; see {@link Addresses#withoutPrefix}. */
+    public static OfferOptions withUnprefixedReply(GatewayNode node, Message message, OfferOptions options) {
+        String name = Headers.unprefixedReplyName(node, message);
+        if (name == null) {
+            return options;
+        }
+        Map<String, String> headers = Headers.of(message);
+        headers.put(Headers.REPLY_TO, name);
+        return options.withAttachment(options.attachment().orElseThrow(), headers);
     }
 
     /**

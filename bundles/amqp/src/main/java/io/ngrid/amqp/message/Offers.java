@@ -51,10 +51,7 @@ final class Offers {
     }
 
     private static OfferOptions withTimes(OfferOptions options, Message message, long now) {
-        long deliveryTime = Message.millis(message.annotation(Message.DELIVERY_TIME));
-        long delay = deliveryTime != 0
-                ? until(deliveryTime, now)
-                : Math.max(0, Message.millis(message.annotation("x-opt-delivery-delay")));
+        long delay = Schedule.delay(message, now);
         if (delay > Delivery.MAX_DELAY.toMillis()) {
             throw new Refusal(
                     AmqpError.INVALID_FIELD,
@@ -64,15 +61,12 @@ final class Offers {
         long ttl = Message.millis(message.header(Section.TTL));
         long expiry = Message.millis(message.field(Section.EXPIRY_TIME));
         // The expiry time is negative if a client has added a time to live such as Long.MAX_VALUE to its clock.
-        long left = Math.min(ttl > 0 ? ttl : Long.MAX_VALUE, expiry > 0 ? until(expiry, now) : Long.MAX_VALUE);
+        long left = Math.min(ttl > 0 ? ttl : Long.MAX_VALUE, expiry > 0 ? Schedule.until(expiry, now) : Long.MAX_VALUE);
+        left += left > 0 && left <= MAX_TTL_MILLIS ? Schedule.lifeExtension(message) : 0;
         if (left <= delay) {
             return options.withTimeToLive(NO_TIME);
         }
         OfferOptions delayed = delay == 0 ? options : options.withDelay(Duration.ofMillis(delay));
         return left > MAX_TTL_MILLIS ? delayed : delayed.withTimeToLive(Duration.ofMillis(left));
-    }
-
-    private static long until(long time, long now) {
-        return Math.max(time, now) - now;
     }
 }

@@ -112,6 +112,7 @@ record Stored(
         // A gap that was copied from a received message does not concern the next consumer.
         Sections own =
                 properties.containsKey(Messages.MISSED) ? sections.withProperty(Messages.MISSED, null) : sections;
+        own = Schedule.removed(Schedule.extendsLife(properties) ? withoutExpiryTime(own) : own, properties);
         return key == null ? own : own.withProperty(Messages.INHERITED_KEY, Encoded.string(key));
     }
 }

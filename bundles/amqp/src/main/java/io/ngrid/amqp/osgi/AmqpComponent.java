@@ -7,6 +7,8 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.SettingException;
 import java.util.Dictionary;
@@ -15,11 +17,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.cm.ConfigurationAdmin;
+import org.osgi.service.cm.ConfigurationEvent;
+import org.osgi.service.cm.ConfigurationListener;
 import org.osgi.service.cm.ManagedService;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,22 +39,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the container's AMQP server. The server outlives the node, so connections survive a restart of the node's bundle.
- * A change of the access rules applies to the running server. Any other change restarts it, unless the new one would not work.
+ * A change of the access rules or policies applies to the running server. Any other change restarts it, unless the new one would not work.
  *
  * <p>Uses Configuration Admin directly, because Declarative Services would prefer a copy such as io.ngrid.amqp-old.cfg.
  */
 @Component(
-        service = ManagedService.class,
+        service = {ManagedService.class, ConfigurationListener.class},
         immediate = true,
         name = "io.ngrid.amqp",
         property = "service.pid=io.ngrid.amqp",
         configurationPolicy = ConfigurationPolicy.IGNORE)
-public final class AmqpComponent implements ManagedService {
+public final class AmqpComponent implements ManagedService, ConfigurationListener {
     private static final Logger LOG = LoggerFactory.getLogger(AmqpComponent.class);
 
     private final BundleContext context;
     private final UndeliveredEdits edits = new UndeliveredEdits();
-    private final ConfiguredGateway gateway = new ConfiguredGateway(this::loginWarnings, edits);
+    private final ConfiguredGateway gateway = new ConfiguredGateway(this::warnings, edits);
+    private final PolicyFiles policies;
     private final ServiceRegistration<ClientGateway> shown;
     private @Nullable NGridNode node;
     private volatile @Nullable Running running;
@@ -63,8 +70,9 @@ public final class AmqpComponent implements ManagedService {
             ServiceReference<?> reference) {}
 
     @Activate
-    public AmqpComponent(BundleContext context) {
+    public AmqpComponent(BundleContext context, @Reference ConfigurationAdmin admin) {
         this.context = context;
+        policies = new PolicyFiles(admin);
         shown = context.registerService(ClientGateway.class, gateway, null);
     }
 
@@ -119,6 +127,19 @@ public final class AmqpComponent implements ManagedService {
                 problem);
     }
 
+    @Override
+    public void configurationEvent(ConfigurationEvent event) {
+        if (event.getPid().startsWith(PolicyFiles.PID_PREFIX)) {
+            updatePolicies();
+        }
+    }
+
+    private synchronized void updatePolicies() {
+        if (running != null) {
+            ((PolicyHolder.Mutable) running.server()).replace(policies.read(shown.getReference()));
+        }
+    }
+
     private void apply(AmqpFile file) {
         Running old = running;
         if (old == null) {
@@ -151,7 +172,9 @@ public final class AmqpComponent implements ManagedService {
     }
 
     private AmqpServer start(AmqpFile file) {
+        Policies current = policies.read(shown.getReference());
         AmqpServer server = AmqpServers.start(file.config());
+        ((PolicyHolder.Mutable) server).replace(current); // before it has a node, in which clients could create queues
         ContainerThreads.clean();
         if (node != null) {
             server.bind(node);
@@ -161,6 +184,11 @@ public final class AmqpComponent implements ManagedService {
                 Function.class.getName(), logins, FrameworkUtil.asDictionary(LocalLogins.PROPERTIES));
         running = new Running(file, server, logins, service, service.getReference());
         return server;
+    }
+
+    private List<Warning> warnings() {
+        return Stream.concat(policies.warnings().stream(), loginWarnings().stream())
+                .toList();
     }
 
     /** The warnings end when the JMS bundles stop. */

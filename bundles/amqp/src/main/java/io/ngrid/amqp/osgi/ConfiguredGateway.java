@@ -5,6 +5,8 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
 import io.ngrid.spi.gateway.GatewayHealth;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.PolicyHolder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,17 +14,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What operators see: the running server, if there is one, and why the configuration file is not in effect. */
-final class ConfiguredGateway implements ClientGateway, GatewayHealth {
+final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHolder {
     private volatile Optional<AmqpServer> server = Optional.empty();
     private volatile Optional<AmqpConfig> config = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
 
-    private final Supplier<List<Warning>> loginWarnings;
+    private final Supplier<List<Warning>> warnings;
     private final UndeliveredEdits edits;
 
-    ConfiguredGateway(Supplier<List<Warning>> loginWarnings, UndeliveredEdits edits) {
+    ConfiguredGateway(Supplier<List<Warning>> warnings, UndeliveredEdits edits) {
         this.edits = edits;
-        this.loginWarnings = loginWarnings;
+        this.warnings = warnings;
     }
 
     void show(@Nullable AmqpServer running, @Nullable AmqpConfig applied, @Nullable String problem) {
@@ -64,10 +66,15 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth {
     public Report health() {
         Report report = server.orElse(null) instanceof GatewayHealth source ? source.health() : Report.NONE;
         return new Report(
-                Stream.concat(report.warnings().stream(), loginWarnings.get().stream())
+                Stream.concat(report.warnings().stream(), warnings.get().stream())
                         .toList(),
                 report.certificateExpiryMillis(),
                 report.missedMessages());
+    }
+
+    @Override
+    public Policies policies() {
+        return server.orElse(null) instanceof PolicyHolder holder ? holder.policies() : Policies.NONE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.send;
 
+import io.ngrid.amqp.link.Dialect;
 import org.apache.qpid.protonj2.engine.Receiver;
 
 /**
@@ -7,18 +8,25 @@ import org.apache.qpid.protonj2.engine.Receiver;
  * withholds credit. The window is sized for the messages that the link has carried. Use it only on the connection's loop.
  */
 final class Credit {
-    private static final int FIRST_WINDOW = 4;
+    /** Qpid JMS follows a growing window, and a small first one bounds what large messages can take. */
+    private static final int FIRST_JMS_WINDOW = 4;
+
+    /** Some clients keep their first credit as their window, and need enough to fill a commit. */
+    private static final int FIRST_WINDOW = 128;
+
     private static final int MAX_WINDOW = 500;
     private static final int WINDOW_BYTES = 2 << 20;
 
     private final Receiver link;
+    private final int first;
     private long arrived;
 
     /** The size of the largest recent message. */
     private int size = 1;
 
-    Credit(Receiver link) {
+    Credit(Receiver link, Dialect dialect) {
         this.link = link;
+        this.first = dialect.isJms() ? FIRST_JMS_WINDOW : FIRST_WINDOW;
     }
 
     /** Accounts for a message that has arrived. */
@@ -33,7 +41,7 @@ final class Credit {
      * @param urgent whether a link without credit gets any amount
      */
     int due(int uncommitted, boolean urgent) {
-        long window = Math.min(Math.min(MAX_WINDOW, FIRST_WINDOW + 4 * arrived), Math.max(1, WINDOW_BYTES / size));
+        long window = Math.min(Math.min(MAX_WINDOW, first + 4 * arrived), Math.max(1, WINDOW_BYTES / size));
         int free = (int) window - link.getCredit() - uncommitted;
         return free > 0 && (2L * free >= window || (urgent && link.getCredit() == 0)) ? free : 0;
     }

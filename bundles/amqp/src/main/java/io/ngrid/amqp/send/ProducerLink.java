@@ -91,7 +91,7 @@ final class ProducerLink implements LinkHandler {
         this.transactions = transactions;
         this.link = link;
         this.producers = producers;
-        this.credit = new Credit(link);
+        this.credit = new Credit(link, client.dialect());
     }
 
     ProducerLink open() {

@@ -6,6 +6,7 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.link.Rights;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.gateway.Wildcards;
 import io.ngrid.spi.settings.Value;
 import java.util.Arrays;
 import java.util.List;
@@ -88,35 +89,14 @@ record Access(Login login, AmqpConfig config, AccessNotices notices) implements 
     }
 
     private static boolean covers(List<String> patterns, String address) {
-        return patterns.stream().anyMatch(pattern -> matches(pattern, address) || matchesListedName(pattern, address));
+        return patterns.stream()
+                .anyMatch(pattern -> Wildcards.matches(pattern, address) || matchesListedName(pattern, address));
     }
 
     /** A wildcard alone must not match an escape, or {@code orders_*} would grant {@code orders/eu}. */
     private static boolean matchesListedName(String pattern, String address) {
         return pattern.contains("*")
-                ? ESCAPE.matcher(pattern).find() && matches(pattern, Addresses.toName(address))
+                ? ESCAPE.matcher(pattern).find() && Wildcards.matches(pattern, Addresses.toName(address))
                 : !pattern.isEmpty() && Addresses.toName(pattern).equals(Addresses.toName(address));
-    }
-
-    /** Matches without backtracking: the earliest occurrence of each literal part leaves the most for the others. */
-    static boolean matches(String pattern, String address) {
-        int star = pattern.indexOf('*');
-        if (star < 0) {
-            return pattern.equals(address);
-        }
-        if (!address.regionMatches(0, pattern, 0, star)) {
-            return false;
-        }
-        int position = star;
-        for (int next = pattern.indexOf('*', star + 1); next >= 0; next = pattern.indexOf('*', star + 1)) {
-            int found = address.indexOf(pattern.substring(star + 1, next), position);
-            if (found < 0) {
-                return false;
-            }
-            position = found + next - star - 1;
-            star = next;
-        }
-        String last = pattern.substring(star + 1);
-        return address.length() - last.length() >= position && address.endsWith(last);
     }
 }

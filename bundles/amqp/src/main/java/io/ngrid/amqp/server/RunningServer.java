@@ -10,6 +10,8 @@ import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.gateway.GatewayHealth;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.PolicyHolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Owns a server's threads and ports. */
-final class RunningServer implements AmqpServer, GatewayHealth {
+final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mutable {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -80,6 +82,16 @@ final class RunningServer implements AmqpServer, GatewayHealth {
     @Override
     public void updateAccess(AmqpConfig config) {
         context.updateAccess(config);
+    }
+
+    @Override
+    public Policies policies() {
+        return context.policies();
+    }
+
+    @Override
+    public void replace(Policies policies) {
+        context.replace(policies);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.ngrid.amqp.link.Loop;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.gateway.Policies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -394,6 +395,11 @@ final class ServerConnection implements Client, FrameReader.Stage {
     @Override
     public AmqpConfig config() {
         return server.config();
+    }
+
+    @Override
+    public Policies policies() {
+        return server.policies();
     }
 
     @Override

@@ -4,7 +4,11 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.Policy;
+import io.ngrid.spi.settings.ConfigFile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -30,6 +34,7 @@ final class ServerContext {
     private final String containerId = "ngrid-" + UUID.randomUUID();
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile Rules rules;
+    private volatile Policies policies;
     private volatile boolean closing;
     private volatile @Nullable String outage;
     private int limited;
@@ -40,6 +45,19 @@ final class ServerContext {
         memory = new Memory(config.bufferMax());
         localRealm = new LocalRealm(this::revoked);
         rules = new Rules(config, new AccessNotices());
+        Policies configured = Policies.NONE;
+        for (Map<String, String> keys : config.policies()) {
+            configured = configured.with(Policy.read(new ConfigFile(keys)));
+        }
+        policies = configured;
+    }
+
+    Policies policies() {
+        return policies;
+    }
+
+    void replace(Policies changed) {
+        policies = changed;
     }
 
     AmqpConfig config() {

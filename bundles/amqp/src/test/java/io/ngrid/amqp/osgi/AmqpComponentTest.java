@@ -30,6 +30,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.cm.Configuration;
+import org.osgi.service.cm.ConfigurationAdmin;
 
 /** A local login is valid for one start of the server, so an unchanged one shows that no client was disconnected. */
 class AmqpComponentTest {
@@ -37,7 +39,8 @@ class AmqpComponentTest {
 
     private final int port = Ports.free(1)[0];
     private final Map<Class<?>, Object> services = new HashMap<>();
-    private final AmqpComponent component = new AmqpComponent(context());
+    private final AmqpComponent component = new AmqpComponent(
+            context(), fake(ConfigurationAdmin.class, (proxy, method, arguments) -> new Configuration[0]));
     private int announcements;
     private URI firstLogin;
 

@@ -7,6 +7,7 @@ import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.message.Addresses;
+import io.ngrid.spi.gateway.Wildcards;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class AccessTest {
         "a**c,ac,true"
     })
     void matchesPatterns(String pattern, String address, boolean expected) {
-        assertThat(Access.matches(pattern, address)).isEqualTo(expected);
+        assertThat(Wildcards.matches(pattern, address)).isEqualTo(expected);
     }
 
     @Test

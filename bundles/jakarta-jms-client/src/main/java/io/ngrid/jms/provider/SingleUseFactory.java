@@ -12,12 +12,19 @@ import org.apache.qpid.jms.util.PropertyUtil;
 public final class SingleUseFactory extends JmsConnectionFactory {
     /** The options, without their prefix, in which NGrid's factories differ from Qpid JMS. */
     public static final Map<String, String> DEFAULTS = Map.of(
-            "deserializationPolicy.allowList", "java.lang,java.math,java.time,java.util",
+            "deserializationPolicy.allowList",
+            "java.lang,java.math,java.time,java.util",
             // Otherwise a non-persistent send returns before NGrid has accepted the message.
-            "forceSyncSend", "true",
-            "prefetchPolicy.all", "100",
+            "forceSyncSend",
+            "true",
+            "prefetchPolicy.all",
+            "100",
             // It applies if the application limits redeliveries, and makes a dead letter.
-            "redeliveryPolicy.outcome", "REJECTED");
+            "redeliveryPolicy.outcome",
+            "REJECTED",
+            // Other brokers allow dots and hyphens, and a check would also hide such properties of received messages.
+            "validatePropertyNames",
+            "false");
 
     /** Sorts options in the order in which they must be applied: the first two limit or overwrite more specific ones. */
     public static final Comparator<String> ORDER = Comparator.comparing(

@@ -61,6 +61,7 @@ final class Findings {
                 .check(status, nowMillis));
         Collection<NodeReport> current = new TreeMap<>(Summaries.currentReports(status, reports)).values();
         found.addAll(SetupFindings.of(current, nodes.size()));
+        found.addAll(ConventionFindings.of(status, current, consumers));
         for (NodeReport report : current) {
             report.overdueSingletons().forEach(singleton -> found.add(overdue(report.node(), singleton)));
         }

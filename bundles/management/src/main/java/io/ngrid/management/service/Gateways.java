@@ -7,8 +7,11 @@ import io.ngrid.api.ClientLink;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.gateway.GatewayHealth;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.PolicyHolder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -36,6 +39,15 @@ final class Gateways {
         Map<String, Entry> byProtocol = new TreeMap<>();
         entries.forEach(entry -> byProtocol.put(entry.gateway().protocol(), entry));
         return List.copyOf(byProtocol.values());
+    }
+
+    /** Empty if no gateway lets clients create queues. */
+    Optional<Policies> policies() {
+        return all().stream()
+                .map(Entry::gateway)
+                .filter(PolicyHolder.class::isInstance)
+                .map(gateway -> ((PolicyHolder) gateway).policies())
+                .findFirst();
     }
 
     List<GatewaySummary> summaries() {

@@ -7,10 +7,12 @@ import io.ngrid.spi.admin.Json;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
@@ -51,6 +53,7 @@ public final class ManagementService implements Management, AutoCloseable {
         monitoring = new NodeMonitoring(view, refusedFiles, duplicates, gateways, Clock.systemUTC());
         String node = view.status().node().value();
         view.completeConsumers(measured -> RemoteConsumers.complete(node, measured, gateways.all()));
+        view.reportPolicies(() -> gateways.policies().map(Policies::digest).orElse(""));
         String name = "ngrid-" + node + "-sampler";
         sampler = new TaskTimer(name);
         repeat(monitoring::sample, QueueHistory.INTERVAL_SECONDS);
@@ -103,6 +106,11 @@ public final class ManagementService implements Management, AutoCloseable {
     }
 
     @Override
+    public PolicyOperations policies(Actor actor) {
+        return new PolicyService(view, gateways, new Audit(view::audit, actor));
+    }
+
+    @Override
     public MapOperations maps(Actor actor) {
         return new MapService(view, new Audit(view::audit, actor));
     }
@@ -121,6 +129,7 @@ public final class ManagementService implements Management, AutoCloseable {
     @Override
     public void close() {
         view.completeConsumers(UnaryOperator.identity());
+        view.reportPolicies(() -> "");
         sampler.close();
         searches.close();
     }

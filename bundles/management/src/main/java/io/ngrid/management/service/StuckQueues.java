@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.ConsumerReport;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the most specific reason why a queue does not deliver or complete its elements. Not thread-safe. */
@@ -20,6 +22,14 @@ final class StuckQueues {
     static final int FAILURES = 8;
 
     private static final long NO_CONSUMER_MILLIS = 30_000;
+
+    /** The name that the AMQP server derives from a client's ID and link name. */
+    private static final Pattern CLIENT_SUBSCRIPTION = Pattern.compile(".*-[0-9a-f]{" + Digests.SHORT_LENGTH + "}");
+
+    private static final String LEFT_BEHIND =
+            " A client that changes its ID or link name, such as RabbitMQ's shovel, leaves such a subscription behind at each"
+                    + " restart, because NGrid ignores the expiry policy of a durable source. For such a client, create a subscription with ngrid:topic-subscribe,"
+                    + " and give its queue as the source address.";
 
     private final long stuckMillis;
     private Map<String, QueueProgress> progress = Map.of();
@@ -156,7 +166,13 @@ final class StuckQueues {
                 "Start the bundle or client that consumes it, or delete the queue if it is no longer needed."
                         + (topic == null || topic.isEmpty()
                                 ? ""
-                                : " Until then, it keeps every matching publication of topic " + topic + ".")));
+                                : " Until then, it keeps every matching publication of topic " + topic + ".")
+                        + (topic != null
+                                        && CLIENT_SUBSCRIPTION
+                                                .matcher(queue.name())
+                                                .matches()
+                                ? LEFT_BEHIND
+                                : "")));
     }
 
     private static Finding keyBlocked(QueueView queue, Blocker blocker) {

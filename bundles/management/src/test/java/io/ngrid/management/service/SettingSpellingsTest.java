@@ -51,7 +51,11 @@ class SettingSpellingsTest {
             max.deliveries | -1                  | !                   | !
             dead.letters   | none                | none                | none
             dead.letters   | ``                  | ``                  | ``
-            dead.letters   | a/b                 | !                   | !
+            dead.letters   | a*b                 | !                   | !
+            dead.letters   | a/b                 | a_x2F_b             | a_x2F_b
+            topic          | queue://a           | !                   | !
+            expiry.policy  | Dead-Letter         | dead-letter         | dead-letter
+            policy         | orders.>            | !                   | !
             dedup.window   | 1s                  | 1s                  | 1s
             dedup.window   | 366d                | 366d                | 366d
             dedup.window   | 999ms               | !                   | !

@@ -28,6 +28,10 @@ class SettingsTextTest {
             Map.entry("order", "strict"),
             Map.entry("dedup.window", "1h"),
             Map.entry("topic", "orders"),
+            Map.entry("redelivery.delay", "2s"),
+            Map.entry("redelivery.delay.max", "1m"),
+            Map.entry("expiry.policy", "dead-letter"),
+            Map.entry("policy", "orders.*"),
             Map.entry("filter", "region=eu|us"));
 
     @Test

@@ -29,6 +29,7 @@ import io.ngrid.spi.gateway.StepResult;
 import io.ngrid.spi.gateway.Subscription;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,6 +153,13 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     public long discarded(String queue) {
         QueueState found = applied().queue(queue);
         return found == null ? 0 : found.discarded();
+    }
+
+    @Override
+    public long countOlderThan(String queue, Duration age) {
+        GridState state = applied();
+        QueueState found = state.queue(queue);
+        return found == null ? 0 : found.countOfferedBy(state.time() - age.toNanos());
     }
 
     @Override

@@ -241,6 +241,11 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public void reportPolicies(Supplier<String> digest) {
+        parts.management.reportPolicies(digest);
+    }
+
+    @Override
     public List<LatencyHistogram> histograms() {
         return parts.management.histograms();
     }

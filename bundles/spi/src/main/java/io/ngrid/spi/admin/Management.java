@@ -30,6 +30,15 @@ public interface Management {
     default ConnectionOperations connections(Actor actor) {
         throw new UnsupportedOperationException("connections");
     }
+
+    /**
+     * Operations on the policies of this node's AMQP server.
+     *
+     * @since 1.6
+     */
+    default PolicyOperations policies(Actor actor) {
+        throw new UnsupportedOperationException("policies");
+    }
     /** Operations on maps. */
     MapOperations maps(Actor actor);
     /** The JSON form of the results. */

@@ -5,6 +5,7 @@ import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,6 +112,15 @@ public interface GatewayNode extends NGridNode {
     long discarded(String queue);
 
     /**
+     * Counts the elements that a new {@code element.ttl} would end immediately. It visits every element that has options.
+     *
+     * @param queue the name of any queue
+     * @param age counted back from the latest write
+     * @return the number of older elements that can expire
+     */
+    long countOlderThan(String queue, Duration age);
+
+    /**
      * Looks up a map.
      *
      * @param name its name
@@ -121,7 +131,8 @@ public interface GatewayNode extends NGridNode {
     /**
      * Executes offers and acknowledgements as one atomic step. It blocks while too many calls are pending [R7].
      *
-     * @param parts as for {@link #atomicallyAsync}, but without conditions, and with duplicates omitted
+     * @param parts as for {@link #atomicallyAsync}, but without conditions, and with duplicates omitted. From feature level 11,
+     *     an offer may name a dead-letter queue, and then has no delay, expiry or deduplication key [Q49]
      * @param codecs the codec with which the offers to each queue or topic were encoded; checked from feature level 11 [Q47]
      * @param marks recorded with the parts [Q46]; they need feature level 11
      * @param turn the result of {@link #awaitRoom}, if the step has waited for one

@@ -1,5 +1,6 @@
 package io.ngrid.spi.gateway;
 
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueSettings;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,12 @@ public record Subscription(
     /** The name of its queue. */
     public String name() {
         return settings.name();
+    }
+
+    /** Whether it belongs to a client. Without a provenance, a selector counts as the mark of one, because clients always store one. */
+    public boolean isOfClient() {
+        HeaderFilter filter = settings.deliveries().filter();
+        return provenance == null ? filter != null && filter.selector().isPresent() : provenance.isOfClient();
     }
 
     /** The name of its topic. */

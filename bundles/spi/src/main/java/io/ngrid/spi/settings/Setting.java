@@ -230,8 +230,7 @@ public final class Setting<S, T> {
     }
 
     /** Returns the value that a file specifies, or null. */
-    @Nullable
-    T read(ConfigFile file) {
+    public @Nullable T read(ConfigFile file) {
         return file.read(key, parser(), Optional.empty()).orElse(null);
     }
 

@@ -28,6 +28,12 @@ public final class Settings {
     private static final List<String> OWN_CODECS = List.of("string", "bytes", "json", "kryo", "ngrid.amqp");
 
     private static final Value<Duration> DEDUP_WINDOW = Value.duration("1s", "366d");
+    private static final Value<Duration> REDELIVERY_DELAY = Value.duration("0", "1d");
+
+    /** The addresses to which a policy applies. */
+    public static final Value<String> PATTERN = Value.text(
+                    "one address of up to " + Names.MAX_NAME + " characters, with * for any text, such as orders.*")
+            .map(Settings::pattern);
 
     /** A filter on the publications of a topic. */
     public static final Value<HeaderFilter> FILTER = Value.text(
@@ -158,7 +164,48 @@ public final class Settings {
                             .requiring("topic")
                             .withOption()
                             .fromLevel(10)
-                            .storedAtBit(3)));
+                            .storedAtBit(3),
+                    delivery(
+                                    "redelivery.delay",
+                                    Duration.class,
+                                    REDELIVERY_DELAY,
+                                    DeliverySettings::redeliveryDelay,
+                                    DeliverySettings::withRedeliveryDelay)
+                            .described(
+                                    "Pause before a failed message returns to a JMS or AMQP client; none for that of the server.")
+                            .orNone()
+                            .fromLevel(11)
+                            .storedAtBit(4),
+                    delivery(
+                                    "redelivery.delay.max",
+                                    Duration.class,
+                                    REDELIVERY_DELAY,
+                                    DeliverySettings::redeliveryDelayMax,
+                                    DeliverySettings::withRedeliveryDelayMax)
+                            .described("Limit up to which that pause doubles; none for that of the server.")
+                            .orNone()
+                            .fromLevel(11)
+                            .storedAtBit(5),
+                    delivery(
+                                    "expiry.policy",
+                                    Boolean.class,
+                                    Value.oneOf("drop", "dead-letter").map("dead-letter"::equals),
+                                    DeliverySettings::deadLetterExpired,
+                                    DeliverySettings::withDeadLetterExpired)
+                            .described("What happens to an expired element.")
+                            .byDefault(false)
+                            .formatted(kept -> kept ? "dead-letter" : "drop")
+                            .offering("drop", "dead-letter")
+                            .exportedAs("deadLetterExpired")
+                            .labelled("dead letters for expired elements")
+                            .fromLevel(11)
+                            .storedAtBit(6),
+                    delivery("policy", String.class, PATTERN, DeliverySettings::policy, DeliverySettings::withPolicy)
+                            .described(
+                                    "Pattern of the policy that the queue follows; with none, ngrid:policy-apply keeps its settings.")
+                            .orNone()
+                            .fromLevel(11)
+                            .storedAtBit(7)));
 
     /** The settings of a topic. They are stored as those of a queue; see {@link Topics}. */
     public static final SettingsTable<TopicSettings> TOPIC = new SettingsTable<>(
@@ -281,10 +328,20 @@ public final class Settings {
         return OWN_CODECS.contains(lower) ? lower : Names.check("codec", name);
     }
 
-    /** Parses the name of a queue, topic, subscription or map. */
+    /** Parses the name of a queue, topic, subscription or map. All but the last may be given as an address, such as {@code orders/eu}. */
     public static Value<String> name(String kind) {
         return Value.text("1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -")
-                .map(name -> Names.check(kind, name));
+                .map(name -> Names.check(kind, kind.equals("map") ? name : Escapes.ofInput(name)));
+    }
+
+    /** The wildcards of other brokers would match nothing, and the policy would silently have no effect. */
+    private static String pattern(String text) {
+        if (text.length() > Names.MAX_NAME
+                || text.equalsIgnoreCase(Setting.NONE)
+                || text.matches("(?s).*[,\\p{Cntrl}].*|(.*\\.)?[>#](\\..*)?|(queue|topic)://.*")) {
+            throw new IllegalArgumentException("not a pattern: " + text);
+        }
+        return text;
     }
 
     private static QueueSettings queue(QueueSettings queue, String codec, long capacity, FullPolicy policy) {

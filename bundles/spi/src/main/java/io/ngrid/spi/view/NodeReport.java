@@ -17,6 +17,7 @@ import java.util.Map;
  * @param certificateExpiryMillis the earliest expiry in the node's certificate chain, in epoch milliseconds; 0 without TLS
  * @param overdueSingletons the node's singletons that have not stopped within their grace periods
  * @param problems the problems of the container's files and workers
+ * @param policies a digest of the policies of its AMQP server; empty if it has no server, or does not report one
  */
 public record NodeReport(
         String node,
@@ -33,7 +34,43 @@ public record NodeReport(
         long certificateExpiryMillis,
         List<ConsumerReport> consumers,
         List<OverdueSingleton> overdueSingletons,
-        List<SetupProblem> problems) {
+        List<SetupProblem> problems,
+        String policies) {
+    /** Creates a report without policies. */
+    public NodeReport(
+            String node,
+            long ageMillis,
+            NodeState state,
+            String reason,
+            Latency writes,
+            Latency reads,
+            Latency fsyncs,
+            Map<String, Latency> acks,
+            long lagEntries,
+            long diskFreeBytes,
+            long diskTotalBytes,
+            long certificateExpiryMillis,
+            List<ConsumerReport> consumers,
+            List<OverdueSingleton> overdueSingletons,
+            List<SetupProblem> problems) {
+        this(
+                node,
+                ageMillis,
+                state,
+                reason,
+                writes,
+                reads,
+                fsyncs,
+                acks,
+                lagEntries,
+                diskFreeBytes,
+                diskTotalBytes,
+                certificateExpiryMillis,
+                consumers,
+                overdueSingletons,
+                problems,
+                "");
+    }
 
     /** Creates a report without problems. */
     public NodeReport(
@@ -118,6 +155,7 @@ public record NodeReport(
                 certificateExpiryMillis,
                 consumers,
                 overdueSingletons,
-                problems);
+                problems,
+                policies);
     }
 }

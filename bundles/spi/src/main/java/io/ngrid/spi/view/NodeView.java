@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -214,6 +215,14 @@ public interface NodeView {
      * @since 1.5
      */
     default void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {}
+
+    /**
+     * Sets the source of this node's {@link NodeReport#policies}.
+     *
+     * @param digest is called once a second on a thread of the node, and must neither block nor throw
+     * @since 1.6
+     */
+    default void reportPolicies(Supplier<String> digest) {}
 
     /**
      * This node's latency distributions since it started. Does not block.

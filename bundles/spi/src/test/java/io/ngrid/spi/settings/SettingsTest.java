@@ -114,7 +114,7 @@ class SettingsTest {
                 "dedup.window | 367d | a whole number with the unit ms, s, m, h or d, from 1s to 366d",
                 "full.policy | block | reject, drop-oldest",
                 "classes | com.acme.Order | only with codec = kryo",
-                "name | a/b | 1 to 128 characters",
+                "name | a b | 1 to 128 characters",
             })
     void reportsInvalidSetting(String key, String value, String allowed) {
         assertThatThrownBy(() -> Settings.QUEUE.read(file("name", "orders", key, value)))

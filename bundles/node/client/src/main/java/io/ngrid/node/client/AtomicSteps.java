@@ -16,6 +16,8 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Mark;
 import io.ngrid.spi.gateway.StepResult;
@@ -99,6 +101,9 @@ public final class AtomicSteps {
             @Nullable CompletableFuture<GridClient.WriteResult> turn) {
         CompositeAction.Atomically unmarked = prepare(parts).action();
         List<Action> steps = new ArrayList<>(unmarked.steps());
+        if (client.level() >= FeatureLevel.CONVENTIONS) {
+            steps.replaceAll(this::redirectedIfDeadLetter);
+        }
         if (client.level() >= FeatureLevel.CLIENT_FAILOVER) {
             codecs.forEach((queue, codec) -> steps.add(new CompositeAction.CheckCodec(queue, codec)));
         }
@@ -107,6 +112,17 @@ public final class AtomicSteps {
         return start(
                 operation(step, parts.size(), turn, response -> StepResults.of(step, response, client.state())),
                 needsKnownLevel(step, parts.size()));
+    }
+
+    /** Only gateways may add to a dead-letter queue [Q49]. */
+    private Action redirectedIfDeadLetter(Action step) {
+        GridState state = client.state();
+        if (state == null || !(step instanceof QueueAction.OfferWith offer)) {
+            return step;
+        }
+        QueueState queue = state.queue(offer.queue());
+        String origin = queue == null ? null : queue.origin();
+        return origin == null ? step : new DeliveryAction.SendDeadLetter(origin, offer.element());
     }
 
     private <T> Operation<GridClient.WriteResult, T> operation(

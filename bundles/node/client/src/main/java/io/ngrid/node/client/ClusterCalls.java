@@ -250,7 +250,14 @@ public final class ClusterCalls {
     /** An internal write that does not create its queue or map first. */
     public static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
             GridClient client, Action action, long nanos, Function<WriteResult, T> mapping) {
-        Operation<WriteResult, T> operation = writeOperation(client, action, nanos, mapping, null);
+        return writeInternal(client, action, nanos, false, mapping);
+    }
+
+    /** @param withNext see {@link GridClient#writeWithNext} */
+    public static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
+            GridClient client, Action action, long nanos, boolean withNext, Function<WriteResult, T> mapping) {
+        Operation<WriteResult, T> operation =
+                new Operation<>(client, action.bytes(), nanos, sender(client, action, withNext), mapping, null);
         operation.send(null);
         return operation;
     }
@@ -300,15 +307,6 @@ public final class ClusterCalls {
         return call(client, action.bytes(), remaining -> client.write(action, remaining), nanos);
     }
 
-    /** Like {@link #writeInternal}, and see {@link GridClient#writeWithNext}. */
-    public static <T> CompletableFuture<T> writeWithNext(
-            GridClient client, Action action, long nanos, Function<WriteResult, T> mapping) {
-        Operation<WriteResult, T> operation = new Operation<>(
-                client, action.bytes(), nanos, remaining -> client.writeWithNext(action, remaining), mapping, null);
-        operation.send(null);
-        return operation;
-    }
-
     /**
      * Sends a write that does not create its queue or map first.
      *
@@ -316,13 +314,15 @@ public final class ClusterCalls {
      * @return blocks for the result like {@link #write}, on any thread
      */
     public static Supplier<WriteResult> startWrite(GridClient client, Action action, long nanos, boolean withNext) {
-        Operation<WriteResult, WriteResult> operation = blocking(
-                client,
-                action.bytes(),
-                nanos,
-                remaining -> withNext ? client.writeWithNext(action, remaining) : client.write(action, remaining));
+        Operation<WriteResult, WriteResult> operation =
+                blocking(client, action.bytes(), nanos, sender(client, action, withNext));
         operation.send(null);
         return () -> awaitUninterruptibly(operation, nanos);
+    }
+
+    private static LongFunction<CompletableFuture<WriteResult>> sender(
+            GridClient client, Action action, boolean withNext) {
+        return remaining -> withNext ? client.writeWithNext(action, remaining) : client.write(action, remaining);
     }
 
     /** A blocking read that does not create its queue or map first. */

@@ -73,6 +73,7 @@ public final class ActionCodec {
         RECORD_MARK(74, FeatureLevel.CLIENT_FAILOVER, ALONE),
         FENCE(75, FeatureLevel.CLIENT_FAILOVER, ALONE),
         CHECK_CODEC(76, FeatureLevel.CLIENT_FAILOVER, ALONE),
+        SEND_DEAD_LETTER(77, FeatureLevel.CONVENTIONS, ALONE),
         BULK(80, FeatureLevel.DIAGNOSIS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
@@ -169,6 +170,7 @@ public final class ActionCodec {
             case REDRIVE_PAGE -> new DeliveryAction.RedrivePage(in.string(), in.integer(), in.varint(), in.varint());
             case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
             case ADD_DEAD_LETTERS -> new DeliveryAction.AddDeadLetters(in.string(), in.arrays(), in.string());
+            case SEND_DEAD_LETTER -> new DeliveryAction.SendDeadLetter(in.string(), in.slice());
             case DELETE_ELEMENT -> new ElementAction.Delete(in.string(), in.varint());
             case RETRY_ELEMENT -> new ElementAction.Retry(in.string(), in.varint());
             case DELIVER_ELEMENT -> new ElementAction.DeliverNow(in.string(), in.varint());
@@ -282,7 +284,15 @@ public final class ActionCodec {
         boolean allowed = switch (opcode) {
             case OFFER, OFFER_DELAYED -> true;
             case ATOMICALLY -> inIdempotent;
-            case ACK, PUT, REMOVE, OFFER_WITH, PUT_WITH_EXPIRY, CHECK_LOCK, RECORD_MARK, CHECK_CODEC -> !inIdempotent;
+            case ACK,
+                    PUT,
+                    REMOVE,
+                    OFFER_WITH,
+                    PUT_WITH_EXPIRY,
+                    CHECK_LOCK,
+                    RECORD_MARK,
+                    CHECK_CODEC,
+                    SEND_DEAD_LETTER -> !inIdempotent;
             default -> false;
         };
         if (!allowed) {

@@ -365,6 +365,38 @@ public sealed interface DeliveryAction extends Action {
         }
     }
 
+    /** Adds a client's message to the dead letters of a queue, within the queue's shares [Q49]. Returns what {@link AddDeadLetters} does. */
+    record SendDeadLetter(String queue, Slice body) implements DeliveryAction {
+        /** It is stored, so all releases must use the same text. */
+        private static final String REASON = "a client sent it to the dead-letter queue";
+
+        @Override
+        public long bytes() {
+            return body.length();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.SEND_DEAD_LETTER;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.DISK.adding(queue, Kind.ELEMENT, 1).adding(queue, Kind.DEAD_LETTER, 1);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.slice(body);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(new AddDeadLetters(queue, List.of(body.toArray()), REASON));
+        }
+    }
+
     /**
      * Moves dead letters back to their original positions in the source queue, lowest first, while there is room [Q14].
      * Returns the number moved as a {@link Result.Count}.

@@ -30,7 +30,7 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
         OPTIONS,
         /** The element is restored with its attempts or its time to live. */
         HISTORY,
-        /** The element is restored as a dead letter. */
+        /** The element is restored or sent as a dead letter. */
         DEAD_LETTER,
         DEDUP_KEY,
         /** A ready element is leased, unless it is a dead letter. */

@@ -75,6 +75,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final TaskTimer disk;
     private volatile boolean started;
     private volatile Supplier<List<ContainerProblem>> problems = List::of;
+    private volatile Supplier<String> policies = () -> "";
     private volatile UnaryOperator<List<ConsumerReport>> consumerCompletion = UnaryOperator.identity();
     private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> eventsSentNanos = new HashMap<>();
@@ -196,6 +197,11 @@ public final class ManagementAgent implements AutoCloseable {
         consumerCompletion = completion;
     }
 
+    /** See {@link NodeView#reportPolicies}. */
+    public void reportPolicies(Supplier<String> digest) {
+        policies = digest;
+    }
+
     /** See {@link io.ngrid.api.consumer.BundleAware#reportProblems}. */
     public void reportProblems(Supplier<List<ContainerProblem>> source) {
         problems = source;
@@ -257,7 +263,8 @@ public final class ManagementAgent implements AutoCloseable {
                         .limit(Consumers.MAX_REPORTED)
                         .toList(),
                 overdueSingletons.get(),
-                problems());
+                problems(),
+                policies.get());
         reports.put(status.node(), new Received(report, now));
         Set<NodeId> known =
                 status.peers().stream().map(NodeStatus.PeerView::node).collect(Collectors.toSet());

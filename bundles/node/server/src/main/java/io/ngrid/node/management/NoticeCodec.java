@@ -111,8 +111,9 @@ final class NoticeCodec {
             write(out, consumer.handling());
         }
         // Releases before 1.5 neither write nor read the remaining fields.
-        boolean details =
-                !report.problems().isEmpty() || report.consumers().stream().anyMatch(consumer -> consumer.held() > 0);
+        boolean details = !report.policies().isEmpty()
+                || !report.problems().isEmpty()
+                || report.consumers().stream().anyMatch(consumer -> consumer.held() > 0);
         boolean remote = details || report.consumers().stream().anyMatch(consumer -> consumer.remote() > 0);
         if (remote || !report.overdueSingletons().isEmpty()) {
             out.varint(report.overdueSingletons().size());
@@ -141,6 +142,9 @@ final class NoticeCodec {
             out.string(problem.subject());
             out.string(problem.name());
             out.string(problem.detail());
+        }
+        if (!report.policies().isEmpty()) { // release 1.5.0 ignores it
+            out.string(report.policies());
         }
     }
 
@@ -180,7 +184,8 @@ final class NoticeCodec {
                         expiryMillis,
                         details ? withHeld(counted, in) : counted,
                         overdue,
-                        details ? problems(in) : List.of()),
+                        details ? problems(in) : List.of(),
+                        in.remaining() == 0 ? "" : in.string()),
                 digest);
     }
 

@@ -23,9 +23,13 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     /** Upper bound on the elements that one receive returns. */
     static final int MAX_RECEIVE = 1_000;
 
+    /** A backlog takes no memory, but its dead letters do. So expiry adds none to a queue that has this number [Q48]. */
+    static final long MAX_KEPT_EXPIRED = 1_000_000;
+
     // These reasons are stored in dead letters, so all releases must use the same text.
     private static final String RETRY_EXPIRED = "element.ttl expired before the next attempt";
     private static final String OWN_TTL_EXPIRED = "its time to live expired before the next attempt";
+    private static final String EXPIRED = "it expired before it was consumed";
 
     private static final Result DONE = new Result.Flag(true);
     private static final Result STALE = new Result.Flag(false);
@@ -161,6 +165,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             endAttempt(queue, sequence, record, false, 0, "");
         } else if (record.attempts() > 1) {
             deadLetterAfterFailure(queue, sequence, record.ready(record.attempts() - 1), OWN_TTL_EXPIRED, "");
+        } else if (keepsExpired(queue)) {
+            deadLetterAfterFailure(queue, sequence, record.ready(0), EXPIRED, "");
         } else {
             execution.release(queue, sequence, sequence);
             execution.store(queue, queue.expiredHeld(sequence));
@@ -232,6 +238,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                 deadLetterAfterFailure(queue, sequence, record.ready(attempts), expired, reason);
                 return Transition.DEAD;
             }
+            if (keepsExpired(queue)) {
+                deadLetterAfterFailure(queue, sequence, record.ready(attempts), EXPIRED, reason);
+                return Transition.DEAD;
+            }
             execution.release(queue, sequence, sequence);
             execution.store(queue, queue.expiredHeld(sequence));
             return Transition.EXPIRED;
@@ -255,6 +265,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     /** A dead letter keeps its reason instead. */
     private boolean keepsErrors(QueueState queue) {
         return keepsErrors && queue.origin() == null;
+    }
+
+    private boolean keepsExpired(QueueState queue) {
+        return queue.keepsExpired() && execution.deadLetters(queue).totalSize() < MAX_KEPT_EXPIRED;
     }
 
     private boolean isExpired(QueueState queue, long sequence, DeliveryRecord record) {
@@ -459,6 +473,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         }
         if (keepsExpiredRetries && record != null && record.attempts() > 0) {
             return expireOne(queue, first, record);
+        }
+        if (keepsExpired(queue)) {
+            return expireOne(queue, first, record == null ? DeliveryRecord.offered(now, 0) : record);
         }
         long end = Math.min(queue.expiryRunEnd(first), first + limit);
         execution.release(queue, first, end - 1);

@@ -131,7 +131,8 @@ public final class Publications {
         }
         Execution.Savepoint before = execution.savepoint();
         for (QueueState subscription : matching) {
-            boolean expires = subscription.ttlNanos() > 0 && delay >= subscription.ttlNanos();
+            boolean expires =
+                    subscription.ttlNanos() > 0 && delay >= subscription.ttlNanos() && !subscription.keepsExpired();
             if (!expires && append.test(subscription)) {
                 continue;
             }

@@ -209,7 +209,7 @@ public record QueueBudget(long bytes, String node) {
      * with an ordering key, a priority or a time to live take any.
      */
     private static boolean replaces(QueueState queue, Demand demand, long offeredBytes) {
-        if (demand.kinds.contains(Kind.DEDUP_KEY)) {
+        if (demand.kinds.contains(Kind.DEDUP_KEY) || demand.kinds.contains(Kind.DEAD_LETTER)) {
             return false;
         }
         boolean drops = queue.dropsFor(offeredBytes);

@@ -311,6 +311,22 @@ final class PreservedState {
                     "DeliverySettings.dedupWindow",
                     s -> keyed(s).settings().deliveries().dedupWindow(),
                     "PT20H"),
+            same(
+                    "DeliverySettings.redeliveryDelay",
+                    s -> keyed(s).settings().deliveries().redeliveryDelay(),
+                    "PT0S"),
+            same(
+                    "DeliverySettings.redeliveryDelayMax",
+                    s -> keyed(s).settings().deliveries().redeliveryDelayMax(),
+                    "PT1M"),
+            same(
+                    "DeliverySettings.deadLetterExpired",
+                    s -> keyed(s).settings().deliveries().deadLetterExpired(),
+                    true),
+            same(
+                    "DeliverySettings.policy",
+                    s -> keyed(s).settings().deliveries().policy(),
+                    "k*/ü"),
             same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
             same("DedupKeys.byAge", s -> keyed(s).dedupKeyCount(), 2),
             same("DedupKeys.byAge", s -> List.copyOf(keyTimes(s).keySet()), List.of(OLD_KEY, YOUNG_KEY)),
@@ -442,7 +458,12 @@ final class PreservedState {
 
     private static void addKeyedQueue(TestGrid grid) {
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("keyed", "string")
-                .with(DeliverySettings.UNSET.withDedupWindow(Duration.ofHours(20)))));
+                .with(DeliverySettings.UNSET
+                        .withDedupWindow(Duration.ofHours(20))
+                        .withRedeliveryDelay(Duration.ZERO)
+                        .withRedeliveryDelayMax(Duration.ofMinutes(1))
+                        .withDeadLetterExpired(true)
+                        .withPolicy("k*/ü"))));
         for (int i = 0; i < 6; i++) {
             grid.run(new QueueAction.OfferWith(
                     "keyed", KEYED_BODIES.get(i), i == 0 ? OLD_KEY : null, i == 3 || i == 4 ? 30 * HOUR : 0));

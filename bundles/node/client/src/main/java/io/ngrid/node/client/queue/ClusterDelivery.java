@@ -269,9 +269,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         DeliveryAction action = settlement.kind() == Settlement.Kind.ACK
                 ? new DeliveryAction.Ack(id)
                 : new DeliveryAction.Reject(id, reason);
-        return withNext
-                ? ClusterCalls.writeWithNext(client, action, nanos, this::settled)
-                : ClusterCalls.writeInternal(client, action, nanos, this::settled);
+        return ClusterCalls.writeInternal(client, action, nanos, withNext, this::settled);
     }
 
     /** Like {@link #startReturn}, for an extension. */

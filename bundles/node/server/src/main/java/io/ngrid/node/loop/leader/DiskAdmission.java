@@ -77,7 +77,7 @@ final class DiskAdmission {
         String rejection = null;
         for (Footprint.Use use : footprint.uses()) {
             QueueState queue = use.kind() == Kind.ELEMENT && !freesSpace ? state.queue(use.queue()) : null;
-            if (queue != null && exceedsShare(queue, use.count(), bytes)) {
+            if (queue != null && exceedsShare(queue, footprint, use.count(), bytes)) {
                 if (!FanOut.isTemporarySubscription(queue)) {
                     rejection = rejection == null ? message(queue) : rejection;
                 } else if (emptied.add(queue.created())) {
@@ -96,10 +96,11 @@ final class DiskAdmission {
     }
 
     /** Many temporary subscriptions can fill the disk although each is within the minimum share, so a full disk lowers it. */
-    private boolean exceedsShare(QueueState queue, long count, long bytes) {
+    private boolean exceedsShare(QueueState queue, Footprint footprint, long count, long bytes) {
         return full != null
                 ? room.bytesOf(queue) > room.minimumShare() / 16
-                : room.exceedsShare(room.bytesOf(queue), writtenBytes) && !displaces(queue, count, bytes);
+                : room.exceedsShare(room.bytesOf(queue), writtenBytes)
+                        && (footprint.count(Kind.DEAD_LETTER) > 0 || !displaces(queue, count, bytes));
     }
 
     /** Whether the queue drops about as much as it is offered. A capacity in elements alone does not bound its size. */

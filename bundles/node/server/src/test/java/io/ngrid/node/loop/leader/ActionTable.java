@@ -34,6 +34,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.ElementStamps;
 import io.ngrid.spi.gateway.Mark;
 import io.ngrid.spi.gateway.Provenance;
@@ -307,6 +308,23 @@ final class ActionTable {
             row("ack-with-mark", 11, atomically(ACK, new CompositeAction.RecordMark(MARK))),
             row("fence", 11, new CompositeAction.Fence(MARK)),
             row("check-codec", 11, new CompositeAction.CheckCodec(QUEUE.name(), QUEUE.codec())),
+            row(
+                    "send-dead-letter",
+                    11,
+                    new DeliveryAction.SendDeadLetter("q", Slice.of(BODY.get(0))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    HELD),
+            row(
+                    "define-with-policy",
+                    11,
+                    new CatalogAction.DefineQueue(
+                            NEW_QUEUE.with(DeliverySettings.UNSET
+                                    .withRedeliveryDelay(Duration.ofSeconds(1))
+                                    .withRedeliveryDelayMax(Duration.ofMinutes(1))
+                                    .withDeadLetterExpired(true)
+                                    .withPolicy("n*")),
+                            false)),
             row("delete-temporary", 1, new CatalogAction.DeleteQueue(TEMPORARY, "", true)),
             row("publish", 0, PUBLISH, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row(

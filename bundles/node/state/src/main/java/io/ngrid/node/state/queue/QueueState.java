@@ -268,6 +268,11 @@ public final class QueueState {
         return Boolean.TRUE.equals(settings.deliveries().strict());
     }
 
+    /** Whether its expired elements become dead letters [Q48]. */
+    public boolean keepsExpired() {
+        return deadLetters != null && Boolean.TRUE.equals(settings.deliveries().deadLetterExpired());
+    }
+
     /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
     public int maxDeliveries() {
         Integer limit = settings.deliveries().maxDeliveries();
@@ -295,6 +300,19 @@ public final class QueueState {
     /** An upper bound on the log time at which an element was offered; {@link Long#MAX_VALUE} if unknown [Q11]. */
     public long offeredBy(long sequence) {
         return deliveries.offerTimes().offeredBy(sequence);
+    }
+
+    /** The number of elements that were offered by a log time, except those that are in flight or never expire. Visits every record. */
+    public long countOfferedBy(long time) {
+        long count = 0;
+        for (long first = elementFrom(0), end; first != Long.MAX_VALUE; first = elementFrom(end)) {
+            DeliveryRecord record = record(first);
+            end = record == null ? expiryRunEnd(first) : first + 1;
+            boolean exempt =
+                    record != null && (record.ttlExempt() || record.status() == DeliveryRecord.Status.IN_FLIGHT);
+            count += exempt || offeredBy(first) > time ? 0 : end - first;
+        }
+        return count;
     }
 
     /** The log time at which an element's TTL expires; {@link DeliveryRecord#NO_DEADLINE} if it has none. */

@@ -1,0 +1,143 @@
+package io.ngrid.management.service;
+
+import static io.ngrid.spi.settings.Settings.QUEUE;
+
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.admin.PolicyOperations;
+import io.ngrid.spi.gateway.GatewayHost;
+import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.Policy;
+import io.ngrid.spi.gateway.VirtualTopics;
+import io.ngrid.spi.gateway.Wildcards;
+import io.ngrid.spi.selector.Publication;
+import io.ngrid.spi.settings.Escapes;
+import io.ngrid.spi.view.Audit;
+import io.ngrid.spi.view.NodeStatus.QueueView;
+import io.ngrid.spi.view.NodeView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The policy operations of one actor. */
+record PolicyService(NodeView view, Gateways gateways, Audit audit) implements PolicyOperations {
+    private Policies policies() {
+        return gateways.policies()
+                .orElseThrow(() -> new NotFoundException(
+                        "this node has no AMQP server, and so no policies; use a node with the feature ngrid-amqp"));
+    }
+
+    @Override
+    public List<String> list() {
+        return policies().list().stream().map(Policy::toString).toList();
+    }
+
+    /** Taking the lock is a write, so that the ages of elements are current even in an idle cluster. */
+    @Override
+    public List<Change> preview(String queues) {
+        Policies policies = policies();
+        return new SettingsLock(view).run(() -> {
+            GatewayNode node = ((GatewayHost) view.managedNode()).gateway();
+            List<Change> changes = new ArrayList<>();
+            for (QueueView queue : view.statusNow().queues()) {
+                if (Wildcards.matches(queues, queue.name())
+                        || Wildcards.matches(queues, Escapes.toAddress(queue.name()))) {
+                    node.queueSettings(queue.name())
+                            .filter(settings -> node.origin(queue.name()).isEmpty() && mayBeOfClient(node, settings))
+                            .flatMap(settings ->
+                                    policies.of(settings).flatMap(policy -> change(node, queue, settings, policy)))
+                            .ifPresent(changes::add);
+                }
+            }
+            return changes;
+        });
+    }
+
+    /** Only subscriptions record their creator. Clients give the codec of whole messages to every other queue. */
+    private static boolean mayBeOfClient(GatewayNode node, QueueSettings queue) {
+        return queue.deliveries().policy() != null
+                || node.subscription(queue.name())
+                        .map(found -> found.isOfClient()
+                                || VirtualTopics.topicOf(queue.name()).isPresent())
+                        .orElse(queue.codec().equals(Publication.MESSAGE_CODEC));
+    }
+
+    private static Optional<Change> change(GatewayNode node, QueueView queue, QueueSettings before, Policy policy) {
+        QueueSettings after = policy.applyTo(before, node.featureLevel());
+        if (after.equals(before)) {
+            return Optional.empty();
+        }
+        long size = queue.size()
+                + queue.deliveries().inFlight()
+                + queue.deliveries().delayed();
+        String obstacle = before.deliveries().policy() == null && policy.wouldOverride(before)
+                ? "it was declared or changed by hand; to include it, run ngrid:queue-set --setting 'policy="
+                        + policy.pattern() + "' " + queue.name()
+                : after.capacity() < size
+                        ? "it holds " + Units.count(size, "element") + ", more than the new capacity"
+                        : "";
+        Duration ttl = after.deliveries().elementTtl();
+        long expiring = ttl == null || !obstacle.isEmpty() ? 0 : node.countOlderThan(queue.name(), ttl);
+        return Optional.of(new Change(
+                before,
+                after,
+                policy.pattern(),
+                differences(before, after),
+                expiring,
+                obstacle.isEmpty() ? effects(before, after, size, expiring) : obstacle,
+                !obstacle.isEmpty()));
+    }
+
+    private static String differences(QueueSettings before, QueueSettings after) {
+        QueueSettings unmarked =
+                after.with(after.deliveries().withPolicy(before.deliveries().policy()));
+        return SettingsText.differences(SettingsText.of(QUEUE, before), SettingsText.of(QUEUE, unmarked));
+    }
+
+    private static String effects(QueueSettings before, QueueSettings after, long size, long expiring) {
+        DeliverySettings next = after.deliveries();
+        List<String> effects = new ArrayList<>();
+        if (expiring > 0) {
+            effects.add(
+                    Boolean.TRUE.equals(next.deadLetterExpired())
+                            ? "makes dead letters of " + Units.count(expiring, "expired element")
+                            : "discards " + Units.count(expiring, "expired element"));
+        }
+        if (after.fullPolicy() == FullPolicy.DROP_OLDEST
+                && size > 0
+                && (size == after.capacity() || next.capacityBytes() != null)) {
+            effects.add("further offers can discard the oldest of its " + Units.count(size, "element"));
+        }
+        if (window(next).compareTo(window(before.deliveries())) < 0) {
+            effects.add("forgets the older deduplication keys");
+        }
+        return String.join("; ", effects);
+    }
+
+    private static Duration window(DeliverySettings settings) {
+        return Objects.requireNonNullElse(settings.dedupWindow(), DeliverySettings.DEFAULT_DEDUP_WINDOW);
+    }
+
+    @Override
+    public void apply(Change change) {
+        Catalog catalog = new Catalog(view);
+        audit.run(
+                "queue-set",
+                change.queue(),
+                () -> new SettingsLock(view).run(() -> {
+                    if (!catalog.queue(change.queue()).equals(change.before())) {
+                        throw new ConfigurationException("its settings have changed since the preview");
+                    }
+                    view.managedNode().changeQueue(change.after());
+                    catalog.publish();
+                    return ("applied policy " + change.policy() + " " + change.differences()).strip();
+                }));
+    }
+}

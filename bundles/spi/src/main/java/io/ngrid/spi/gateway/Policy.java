@@ -1,0 +1,89 @@
+package io.ngrid.spi.gateway;
+
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.Escapes;
+import io.ngrid.spi.settings.Setting;
+import io.ngrid.spi.settings.Settings;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The settings for the queues and subscriptions that clients create under some addresses.
+ *
+ * @param values those of a queue whose name and codec have no meaning
+ */
+public record Policy(String pattern, QueueSettings values) {
+    private static final List<Setting<QueueSettings, ?>> SETTINGS = Settings.QUEUE.all().stream()
+            .filter(setting -> !Set.of("codec", "classes", "dead.letters", "topic", "filter", "policy")
+                    .contains(setting.key()))
+            .toList();
+
+    private static final QueueSettings DEFAULTS = Settings.QUEUE.defaults("policy");
+
+    /** Reads the keys of a policy's file. Throws {@link io.ngrid.api.ConfigurationException} if one is unknown or invalid. */
+    public static Policy read(ConfigFile file) {
+        String pattern = file.readWithoutComment("pattern", Settings.PATTERN);
+        QueueSettings values = DEFAULTS;
+        for (Setting<QueueSettings, ?> setting : SETTINGS) {
+            Object value = setting.read(file);
+            values = value == null ? values : setting.with(values, value);
+        }
+        file.refuseOtherKeys();
+        if (pattern == null) {
+            throw file.refused("pattern", "", Settings.PATTERN.allowed());
+        }
+        return new Policy(pattern, values);
+    }
+
+    /** Whether the pattern matches the address of a queue, or that of the topic to which it subscribes. */
+    boolean covers(QueueSettings queue) {
+        String topic = queue.deliveries().topic();
+        return covers(Names.unqualified(queue.name())) || (topic != null && covers(topic));
+    }
+
+    /** As with roles, a pattern sees an escaped name only if it contains an escape itself. */
+    private boolean covers(String name) {
+        return Wildcards.matches(pattern, Escapes.toAddress(name))
+                || (pattern.contains("_x") && Wildcards.matches(pattern, name));
+    }
+
+    /**
+     * Returns the settings of a queue or topic under this policy. Those that the policy omits have their defaults.
+     *
+     * @param level the cluster's feature level; the settings that it cannot store yet are omitted
+     */
+    public QueueSettings applyTo(QueueSettings queue, int level) {
+        if (Names.isTopic(queue.name())) {
+            return queue.with(
+                    queue.deliveries().withDedupWindow(values.deliveries().dedupWindow()));
+        }
+        QueueSettings result = queue;
+        for (Setting<QueueSettings, ?> setting : SETTINGS) {
+            result = setting.level() > level ? result : setting.with(result, setting.get(values));
+        }
+        return level < FeatureLevel.CONVENTIONS
+                ? result
+                : result.with(result.deliveries().withPolicy(pattern));
+    }
+
+    /** Whether a queue has a setting that this policy would change, other than a default. */
+    public boolean wouldOverride(QueueSettings queue) {
+        return SETTINGS.stream()
+                .anyMatch(setting -> !setting.text(queue).equals(setting.text(DEFAULTS))
+                        && !setting.text(queue).equals(setting.text(values)));
+    }
+
+    /** The same text for policies with the same effect. It omits defaults, which later releases may add to. */
+    @Override
+    public String toString() {
+        return SETTINGS.stream()
+                .filter(setting -> !Objects.equals(setting.effective(values), setting.effective(DEFAULTS)))
+                .map(setting -> " " + setting.key() + "=" + setting.text(values))
+                .collect(Collectors.joining("", pattern, ""));
+    }
+}
