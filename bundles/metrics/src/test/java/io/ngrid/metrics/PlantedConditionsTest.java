@@ -10,6 +10,7 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
@@ -84,6 +85,9 @@ class PlantedConditionsTest {
         exports.put("e");
         DistributedQueue<String> forgotten = queue("forgotten");
         forgotten.put("f");
+        DistributedQueue<String> left =
+                node.topic("news", Codecs.string()).subscribe("shovel.link-0123456789abcdef", HeaderFilter.ALL);
+        left.put("l");
 
         Predicate<Finding> aboutQueues = finding -> finding.subject() == Finding.Subject.QUEUE;
         eventually()
@@ -95,7 +99,12 @@ class PlantedConditionsTest {
                                 tuple("mails", "retrying", 1L),
                                 tuple("reports", "handler-hung", 1L),
                                 tuple("exports", "stalled", -1L),
-                                tuple("forgotten", "no-consumer", -1L)));
+                                tuple("forgotten", "no-consumer", -1L),
+                                tuple(left.name(), "no-consumer", -1L)));
+        assertThat(monitoring.findings())
+                .filteredOn(finding -> finding.advice().contains("shovel, leaves such a subscription behind"))
+                .extracting(Finding::name)
+                .containsExactly(left.name());
         Map<String, String> during = scrape();
         assertThat(during)
                 .containsEntry("ngrid_queue_blocked_elements{queue=\"payments\"}", "3.0")
@@ -103,7 +112,7 @@ class PlantedConditionsTest {
                 .containsEntry("ngrid_queue_oldest_age_seconds{queue=\"reminders\"}", "0.0");
 
         finish.countDown();
-        Stream.of(payments, mails, exports, forgotten).forEach(DistributedQueue::clear);
+        Stream.of(payments, mails, exports, forgotten, left).forEach(DistributedQueue::clear);
         eventually().until(() -> monitoring.findings().stream().noneMatch(aboutQueues));
         worker.close();
         assertAlerts(during, scrape(), "alertname=\"NGridQueueStuck\"", 4);

@@ -170,8 +170,8 @@ class ConfigurationPageTest {
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .count();
         assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
-                .as("one key for each field but the authenticator and the roles")
-                .hasSize((int) settings - 2);
+                .as("one key for each field but the authenticator, the roles and the policies")
+                .hasSize((int) settings - 3);
 
         Map<String, String> jms = file("io.ngrid.jms.cfg", Pattern.compile("^([a-zA-Z.]+) *=(.*)$"));
         assertThat(page("JMS")).isEqualTo(jms);

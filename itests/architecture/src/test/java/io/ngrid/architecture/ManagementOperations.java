@@ -79,6 +79,7 @@ final class ManagementOperations {
                     "GET queue queue=TEMPORARY"),
             reads("policy-list", "policy-apply --dry-run", "policy-apply --force other"),
             row(SETTINGS, "policy-apply --force"),
+            row(CREATION, "queue-create orders/eu", "topic-create news/eu", "topic-subscribe t app/1.daily"),
             reads("gateway-info", "connection-list", "connection-list --json", "connection-info CONNECTION"),
             reads("Gateway(fake).findConnections alice", "Gateway(fake).showConnection CONNECTION"),
             reads("Gateway(fake).readConnections alice 1", "Gateway(fake).readLinks CONNECTION"),

@@ -381,7 +381,10 @@ final class MessagingModel {
 
     private void change(CatalogAction action) {
         if (action instanceof CatalogAction.DefineQueue define) {
-            define(define.settings());
+            if (define.exists()
+                    || !queues.containsKey(define.settings().name())) { // a repeated creation changes nothing
+                define(define.settings());
+            }
         } else if (action instanceof CatalogAction.CreateTemporary create) {
             define(create.settings());
             owners.put(create.settings().name(), new Owner(clock.after(create.leaseNanos()), epoch));

@@ -35,6 +35,7 @@ public final class Simulation {
     /** Minimum number of entries that a node applies in five seconds, even with the smallest message limits. */
     private static final long CATCH_UP_ENTRIES = 500;
 
+    private static final int MAX_BACKLOG_PERIODS = 4;
     private static final long CATCH_UP_SNAPSHOT_BYTES = 128 << 10;
 
     /**
@@ -387,14 +388,18 @@ public final class Simulation {
         cluster.monitor().snapshotPositions.clear();
         long appliedAtStart = lowestApplied();
         BooleanSupplier hasInstalled = () -> snapshotBytes() > 0 && lowestApplied() > appliedAtStart;
+        int periods = 0;
         do { // proposals wait while a voter that the quorum needs receives and installs a snapshot
             long nextBytes = snapshotBytes() + CATCH_UP_SNAPSHOT_BYTES;
             boolean hadInstalled = hasInstalled.getAsBoolean();
+            // On slow links, a backlog of proposals takes seconds to commit. Timers alone write far fewer entries.
+            long nextApplied = ++periods <= MAX_BACKLOG_PERIODS ? lowestApplied() + CATCH_UP_ENTRIES : Long.MAX_VALUE;
             await(
                     "[R7]",
                     "no node reports a completed call as pending",
                     plan.operationTimeoutNanos() + 3 * SECOND, // the leader is not notified of a withdrawn read
                     () -> idle.getAsBoolean()
+                            || lowestApplied() >= nextApplied
                             || snapshotBytes() >= nextBytes
                             || (!hadInstalled && hasInstalled.getAsBoolean()));
         } while (!idle.getAsBoolean());

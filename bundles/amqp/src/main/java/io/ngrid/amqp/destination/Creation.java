@@ -53,6 +53,13 @@ record Creation(Client client, GatewayNode node, Permission use) {
                             + ", and addresses cannot have wildcards, lists or options. If the name is meant literally, an"
                             + " administrator can create it as " + address.name() + ".");
         }
+        if (Addresses.withoutPrefix(node, address.canonical(), address.kind() == Address.Kind.TOPIC) != null) {
+            // It would take over the address of the destination without the prefix.
+            throw new Refusal(
+                    AmqpError.NOT_FOUND,
+                    "There is no destination " + Printable.value(address.text())
+                            + ". Remove the repeated or escaped prefix from its address.");
+        }
         origin(address).or(() -> topic).ifPresent(implied -> {
             client.rights().check(use, implied.canonical());
             if (node.queueSettings(implied.qualifiedName()).isEmpty()) {

@@ -132,7 +132,7 @@ final class DurableSubscriptions {
             throw taken(
                     id,
                     joined.name(),
-                    ", which was not created by an AMQP client and keeps its own filter. Omit the selector, or choose");
+                    ", which was not created by an AMQP client and keeps its own filter. Omit the selector and noLocal, or choose");
         }
         Provenance provenance = joined.provenance();
         boolean isCopy = provenance != null && provenance.kind() == Provenance.Kind.COPY;

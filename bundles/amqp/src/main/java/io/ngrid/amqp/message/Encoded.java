@@ -37,6 +37,10 @@ final class Encoded {
         return start(0x81, 8).putLong(value).array();
     }
 
+    static byte[] timestamp(long millis) {
+        return ByteBuffer.allocate(9).put((byte) 0x83).putLong(millis).array();
+    }
+
     static byte[] ulong(long value) {
         return start(0x80, 8).putLong(value).array();
     }

@@ -62,7 +62,10 @@ final class Offers {
         long expiry = Message.millis(message.field(Section.EXPIRY_TIME));
         // The expiry time is negative if a client has added a time to live such as Long.MAX_VALUE to its clock.
         long left = Math.min(ttl > 0 ? ttl : Long.MAX_VALUE, expiry > 0 ? Schedule.until(expiry, now) : Long.MAX_VALUE);
-        left += left > 0 && left <= MAX_TTL_MILLIS ? Schedule.lifeExtension(message) : 0;
+        long extension = Schedule.lifeExtension(message.properties());
+        if (extension > 0 && left <= MAX_TTL_MILLIS) {
+            left = extension + (ttl > 0 ? ttl : left); // the time before a commit does not count either
+        }
         if (left <= delay) {
             return options.withTimeToLive(NO_TIME);
         }

@@ -5,6 +5,7 @@ import io.ngrid.api.Printable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,11 @@ final class Schedule {
     private static final String DELAY = "AMQ_SCHEDULED_DELAY";
     private static final String CRON = "AMQ_SCHEDULED_CRON";
     private static final String REPEAT = "AMQ_SCHEDULED_REPEAT";
-    private static final String DELIVERY = "_AMQ_SCHED_DELIVERY";
-    private static final List<String> PROPERTIES = List.of(DELAY, CRON, REPEAT, "AMQ_SCHEDULED_PERIOD", DELIVERY);
+    private static final List<String> TIMES =
+            List.of("_AMQ_SCHED_DELIVERY", "_HQ_SCHED_DELIVERY", "AMQ_SCHEDULED_TIME");
+    private static final List<String> PROPERTIES = Stream.concat(
+                    Stream.of(DELAY, CRON, REPEAT, "AMQ_SCHEDULED_PERIOD"), TIMES.stream())
+            .toList();
 
     private Schedule() {}
 
@@ -32,17 +36,33 @@ final class Schedule {
         }
         long time = Message.millis(message.annotation(Message.DELIVERY_TIME));
         long standard = time != 0 ? until(time, now) : Message.millis(message.annotation("x-opt-delivery-delay"));
-        return Math.max(Math.max(standard, lifeExtension(message)), until(number(properties, DELIVERY), now));
+        long delay = Math.max(standard, lifeExtension(properties));
+        for (String name : TIMES) {
+            delay = Math.max(delay, until(number(properties, name), now));
+        }
+        return delay;
     }
 
     /** Returns the delay after which a message's time to live begins. That is so only for the property of ActiveMQ. */
-    static long lifeExtension(Message message) {
-        return Math.max(0, number(message.properties(), DELAY));
+    static long lifeExtension(Map<String, Object> properties) {
+        return Math.max(0, number(properties, DELAY));
     }
 
-    /** Whether the expiry time in a message is too early, because it lacks the {@link #lifeExtension}. */
-    static boolean extendsLife(Map<String, Object> properties) {
-        return properties.containsKey(DELAY);
+    /** Adds the {@link #lifeExtension} to the expiry time of a stored message. */
+    static Sections withExtendedLife(Sections message) {
+        long extension;
+        try {
+            extension = lifeExtension(message.entries(Section.APPLICATION_PROPERTIES));
+        } catch (Refusal storedByAnEarlierRelease) {
+            return message;
+        }
+        long expiry = Message.millis(message.fields(Section.PROPERTIES)[Section.EXPIRY_TIME]);
+        if (extension == 0 || expiry <= 0 || expiry + extension < 0) {
+            return message;
+        }
+        List<byte[]> fields = message.encodedFields(Section.PROPERTIES, 0);
+        fields.set(Section.EXPIRY_TIME, Encoded.timestamp(expiry + extension));
+        return message.with(Section.PROPERTIES, fields);
     }
 
     /** Removes the properties for a delivery. Frameworks copy properties, and would delay a forwarded message again. */

@@ -40,7 +40,7 @@ record Stored(
         if (sent == null) {
             return ofApplication(codec);
         }
-        Sections sections = sent.sections();
+        Sections sections = timeToLive.isPresent() ? Schedule.withExtendedLife(sent.sections()) : sent.sections();
         List<byte[]> header = sections.encodedFields(Section.HEADER, Section.DELIVERY_COUNT + 1);
         if (timeToLive.isPresent() && (dead || exempt || hasOutlived(sections, timeToLive.get(), now))) {
             header.set(Section.TTL, Encoded.none());
@@ -112,7 +112,7 @@ record Stored(
         // A gap that was copied from a received message does not concern the next consumer.
         Sections own =
                 properties.containsKey(Messages.MISSED) ? sections.withProperty(Messages.MISSED, null) : sections;
-        own = Schedule.removed(Schedule.extendsLife(properties) ? withoutExpiryTime(own) : own, properties);
+        own = Schedule.removed(own, properties);
         return key == null ? own : own.withProperty(Messages.INHERITED_KEY, Encoded.string(key));
     }
 }

@@ -66,7 +66,7 @@ class ConventionsTest extends ClientsOnThreeNodes {
         Session session = session(0, null);
         Queue billing = session.createQueue("Consumer.billing.VirtualTopic.orders/eu");
         MessageConsumer selecting = session.createConsumer(billing, "text = 'b'");
-        Queue shipping = session.createQueue("Consumer.shipping.VirtualTopic.orders/eu");
+        Queue shipping = session.createQueue("Consumer.com.acme.VirtualTopic.orders/eu");
         session.createConsumer(shipping).close();
 
         send(session(1, null), session.createTopic("VirtualTopic.orders/eu"), "a", "b");
@@ -116,7 +116,12 @@ class ConventionsTest extends ClientsOnThreeNodes {
     }
 
     @ParameterizedTest
-    @CsvSource({"AMQ_SCHEDULED_DELAY, false", "AMQ_SCHEDULED_DELAY, true", "_AMQ_SCHED_DELIVERY, false"})
+    @CsvSource({
+        "AMQ_SCHEDULED_DELAY, false",
+        "AMQ_SCHEDULED_DELAY, true",
+        "_AMQ_SCHED_DELIVERY, false",
+        "AMQ_SCHEDULED_TIME, true"
+    })
     void aScheduledMessageWaitsButItsForwardedCopyDoesNot(String property, boolean asText) throws Exception {
         Session session = session(0, null);
         String name = "scheduled" + property + asText;
@@ -149,6 +154,35 @@ class ConventionsTest extends ClientsOnThreeNodes {
                 .singleElement()
                 .satisfies(element ->
                         assertThat(element.timeToLive().orElseThrow()).isGreaterThan(Duration.ofHours(1)));
+        queue("scheduled-ttl").admin().deliverNow(1);
+        Message received = session.createConsumer(queue).receive(PATIENCE.toMillis());
+        assertThat(received.getJMSExpiration() - received.getJMSTimestamp()).isEqualTo(HOUR + 60_000);
+    }
+
+    @Test
+    void aScheduledMessageOutlastsATransactionThatIsLongerThanItsTimeToLive() throws Exception {
+        Session session = connect(0, null).createSession(Session.SESSION_TRANSACTED);
+        Message message = with(session, "AMQ_SCHEDULED_DELAY", HOUR);
+        session.createProducer(session.createQueue("scheduled-late")).send(message, DeliveryMode.PERSISTENT, 4, 10);
+        long expiry = message.getJMSExpiration();
+        await().until(() -> System.currentTimeMillis() > expiry);
+
+        session.commit();
+
+        assertThat(queue("scheduled-late")
+                        .admin()
+                        .list(ElementState.DELAYED, 0, 2)
+                        .elements())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"queue://queue://twice", "queue_x3A__x2F__x2F_twice"})
+    void noClientCreatesADestinationWithAPrefixInItsName(String address) throws Exception {
+        Session session = session(0, null);
+
+        assertThatThrownBy(() -> session.createConsumer(session.createQueue(address)))
+                .hasMessageContaining("prefix");
     }
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ class PoliciesTest extends ClientsOnThreeNodes {
                                         "2h")))
                 .createSession();
 
-        for (String name : List.of("z", "a.a", "a.bc", "a.b", "a/eu", "a.declared", "a.implied.dlq")) {
+        for (String name : List.of("z", "a.a", "a.bc", "a.b", "a/eu", "a.declared", "a.implied.dlq", "ngrid.backlog")) {
             session.createProducer(session.createQueue(name));
         }
 
@@ -75,6 +75,7 @@ class PoliciesTest extends ClientsOnThreeNodes {
                 .containsExactly(1, 2, 3, 4, 2);
         assertThat(deliveries("a.a").strict()).as("policies are not merged").isNull();
         assertThat(deliveries("a.declared")).isEqualTo(DeliverySettings.UNSET);
+        assertThat(deliveries("ngrid.backlog")).isEqualTo(DeliverySettings.UNSET);
         assertThat(settings("a_x2F_eu"))
                 .contains(QueueSettings.of("a_x2F_eu", "ngrid.amqp")
                         .withCapacity(5)

@@ -66,7 +66,11 @@ class SettingsTextTest {
                                 "failed",
                                 Duration.ofHours(1),
                                 "orders",
-                                HeaderFilter.parse("region=eu|us"))));
+                                HeaderFilter.parse("region=eu|us"),
+                                Duration.ofSeconds(2),
+                                Duration.ofMinutes(1),
+                                true,
+                                "orders.*")));
     }
 
     @Test

@@ -23,6 +23,9 @@ public record Policy(String pattern, QueueSettings values) {
                     .contains(setting.key()))
             .toList();
 
+    /** NGrid's tools keep their state in such queues, and a time to live or a capacity would lose it. */
+    private static final String OWN_QUEUES = "ngrid.";
+
     private static final QueueSettings DEFAULTS = Settings.QUEUE.defaults("policy");
 
     /** Reads the keys of a policy's file. Throws {@link io.ngrid.api.ConfigurationException} if one is unknown or invalid. */
@@ -43,7 +46,8 @@ public record Policy(String pattern, QueueSettings values) {
     /** Whether the pattern matches the address of a queue, or that of the topic to which it subscribes. */
     boolean covers(QueueSettings queue) {
         String topic = queue.deliveries().topic();
-        return covers(Names.unqualified(queue.name())) || (topic != null && covers(topic));
+        return !queue.name().startsWith(OWN_QUEUES)
+                && (covers(Names.unqualified(queue.name())) || (topic != null && covers(topic)));
     }
 
     /** As with roles, a pattern sees an escaped name only if it contains an escape itself. */

@@ -31,6 +31,9 @@ import shaded.io.ngrid.qpid.selector.parser.TokenMgrError;
  * {@link IllegalArgumentException}.
  */
 final class Source {
+    private static final String HINT =
+            ". Put a name with dots or hyphens in double quotes, and select by properties instead of XPath";
+
     private static final Set<String> SYMBOLS = Set.of("=", "<>", "<", "<=", ">", ">=", "+", "-", "*", "/", "%");
     private static final Set<Integer> WORDS = Set.of(NOT, AND, OR, BETWEEN, LIKE, IN, IS);
 
@@ -87,11 +90,11 @@ final class Source {
         try {
             return new SelectorParserImpl(new StringReader(prepared.toString())).JmsSelector();
         } catch (StackOverflowError e) { // the parser prints a misplaced chain recursively for its own message
-            throw new IllegalArgumentException("it is not a condition in the syntax of JMS", e);
+            throw new IllegalArgumentException("it is not a condition in the syntax of JMS" + HINT, e);
         } catch (ParseException | RuntimeException e) {
             throw new IllegalArgumentException(
                     "it is not a condition in the syntax of JMS"
-                            + (e.getMessage() == null ? "" : " (" + Printable.value(e.getMessage()) + ")"),
+                            + (e.getMessage() == null ? "" : " (" + Printable.value(e.getMessage()) + ")") + HINT,
                     e);
         }
     }

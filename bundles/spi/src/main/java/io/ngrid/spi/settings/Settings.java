@@ -330,8 +330,10 @@ public final class Settings {
 
     /** Parses the name of a queue, topic, subscription or map. All but the last may be given as an address, such as {@code orders/eu}. */
     public static Value<String> name(String kind) {
-        return Value.text("1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -")
-                .map(name -> Names.check(kind, kind.equals("map") ? name : Escapes.ofInput(name)));
+        boolean isMap = kind.equals("map");
+        return Value.text("1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -"
+                        + (isMap ? "" : ", or an address such as orders/eu"))
+                .map(name -> Names.check(kind, isMap ? name : Escapes.ofInput(name)));
     }
 
     /** The wildcards of other brokers would match nothing, and the policy would silently have no effect. */
