@@ -17,6 +17,18 @@ spec:
     - name: amqps
       port: 5671
 ---
+# For AMQP clients that take only one address. It has only the ready pods.
+apiVersion: v1
+kind: Service
+metadata:
+  name: ngrid-amqp
+spec:
+  selector:
+    app.kubernetes.io/name: ngrid
+  ports:
+    - name: amqps
+      port: 5671
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

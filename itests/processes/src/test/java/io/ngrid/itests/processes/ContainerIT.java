@@ -189,6 +189,12 @@ class ContainerIT {
                         "containerPort: 8181\n",
                         "mountPath: /etc/ngrid/admin\n",
                         "type: OnDelete\n");
+        assertThat(files.text("kubernetes.yaml").split("---\n"))
+                .filteredOn(resource -> resource.contains("name: ngrid-amqp\n"))
+                .singleElement()
+                .asString()
+                .contains("kind: Service\n", "port: " + files.pod("ngrid-0", "test").get("NGRID_AMQP_PORT"))
+                .doesNotContain("publishNotReadyAddresses", "clusterIP");
         assertThat(files.text("compose.yaml")).contains("127.0.0.1:8181" + files.probePath("readinessProbe"));
         Map<String, String> first = files.composeService("node-1");
         for (String other : List.of("node-2", "node-3")) {
