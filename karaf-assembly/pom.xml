@@ -106,6 +106,17 @@
               <outputDirectory>${project.build.directory}/assembly/lib/demo</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>move-backlog</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>io.ngrid:ngrid-jakarta-jms-client:${project.version}:jar:move-backlog</artifact>
+              <outputDirectory>${project.build.directory}/assembly/system/io/ngrid/ngrid-jakarta-jms-client/${project.version}</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -66,7 +66,7 @@
               <target>
                 <delete dir="${project.build.directory}/javax"/>
                 <copy todir="${project.build.directory}/javax" encoding="UTF-8" preservelastmodified="true">
-                  <fileset dir="../jakarta-jms-client/src/main/java"/>
+                  <fileset dir="../jakarta-jms-client/src/main/java" excludes="**/backlog/"/>
                   <filterchain>
                     <replacestring from="jakarta.jms" to="javax.jms"/>
                   </filterchain>

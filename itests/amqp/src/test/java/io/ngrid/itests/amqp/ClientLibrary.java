@@ -40,6 +40,11 @@ enum ClientLibrary {
         return built("ngrid-" + module + "-" + System.getProperty("ngrid.version") + ".jar");
     }
 
+    /** The executable jar of {@code ngrid-move-backlog}. */
+    static Path moveBacklogJar() {
+        return Path.of(JAKARTA.jar().toString().replaceFirst("\\.jar$", "-move-backlog.jar"));
+    }
+
     /** The jar, and the dependencies that an application inherits from the published POM. */
     List<Path> classPath() throws XPathExpressionException {
         XPath xpath = XPathFactory.newDefaultInstance().newXPath();

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Relays one AMQP connection, and withholds everything from the client's n-th commit on. */
 final class CommitCutter implements AutoCloseable {
@@ -16,6 +17,7 @@ final class CommitCutter implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final CompletableFuture<Void> withheld = new CompletableFuture<>();
+    private final AtomicInteger commits = new AtomicInteger();
 
     CommitCutter(int serverPort, int commit) throws IOException {
         start(() -> {
@@ -32,14 +34,13 @@ final class CommitCutter implements AutoCloseable {
     private void forward(Socket client, Socket server, int commit) throws IOException {
         StringBuilder stream = new StringBuilder();
         byte[] buffer = new byte[8192];
-        int commits = 0;
         int from = 0;
         for (int length; (length = client.getInputStream().read(buffer)) >= 0; ) {
             stream.append(new String(buffer, 0, length, ISO_8859_1));
             for (int found; (found = stream.indexOf(DISCHARGE, from)) >= 0; from = found + 1) {
-                commits++;
+                commits.incrementAndGet();
             }
-            if (commits < commit) {
+            if (commits.get() < commit) {
                 server.getOutputStream().write(buffer, 0, length);
             } else {
                 withheld.complete(null);
@@ -66,6 +67,10 @@ final class CommitCutter implements AutoCloseable {
 
     int port() {
         return listener.getLocalPort();
+    }
+
+    int commits() {
+        return commits.get();
     }
 
     Future<Void> withheld() {

@@ -14,7 +14,7 @@ class ManualTest {
     @Test
     void everyJavaProgramHasATest() throws IOException {
         assertThat(classes(Example.CLIENTS)).containsExactly("Hello", "CamelRoutes", "Greeter");
-        assertThat(classes(Example.ACTIVEMQ)).containsExactly("MoveBacklog");
+        assertThat(classes(Example.ACTIVEMQ)).isEmpty();
     }
 
     @Test

@@ -181,6 +181,12 @@ class ArchiveIT {
     }
 
     @Test
+    void moveBacklogFindsItsJar() throws IOException {
+        assertThat(KarafNodes.run(new ProcessBuilder(home.resolve("bin/ngrid-move-backlog").toString(), "--help")))
+                .contains("usage: ngrid-move-backlog", "NGRID_PASSWORD");
+    }
+
+    @Test
     void licensesAndManualAreIncluded() {
         for (String file : List.of("LICENSE", "NOTICE", "THIRD-PARTY-NOTICES.txt", "README.md", "docs/deployment.md")) {
             assertThat(home.resolve(file)).isNotEmptyFile();
