@@ -50,8 +50,9 @@ final class QueueMove {
             complete = false;
         }
         if (possibleDuplicates > 0) {
-            System.err.println("  Up to " + possibleDuplicates + " messages may be in " + target
-                    + " twice, because they have no ID and an earlier run was interrupted. Check its consumers' results.");
+            System.err.println(
+                    "  Up to " + possibleDuplicates + " messages may be in " + target
+                            + " twice, because they have no ID and an earlier run was interrupted. Check its consumers' results.");
         }
         return complete && possibleDuplicates == 0;
     }
@@ -111,9 +112,7 @@ final class QueueMove {
     }
 
     private void commit(Ledger ledger) throws JMSException {
-        step(
-                "NGrid has not confirmed a batch",
-                "Correct that reason, such as the codec or capacity of " + target);
+        step("NGrid has not confirmed a batch", "Correct that reason, such as the codec or capacity of " + target);
         ledger.commit();
     }
 

@@ -182,6 +182,20 @@ class MoveBacklogTest {
     }
 
     @Test
+    void keepsBodiesThatAreNoJmsMaps() throws Exception {
+        HashMap<String, Object> nested = new HashMap<>(Map.of("items", List.of("a", "b")));
+        send(new JmsConnectionFactory("amqp://127.0.0.1:" + artemis.amqpPort()), "nested", session -> {
+            ObjectMessage message = session.createObjectMessage();
+            message.setBooleanProperty("JMS_AMQP_TYPED_ENCODING", true);
+            message.setObject(nested);
+            return message;
+        });
+
+        run(0, artemis, "nested");
+        assertThat(((ObjectMessage) browse("nested", null).get(0)).getObject()).isEqualTo(nested);
+    }
+
+    @Test
     void repeatsMessagesWithoutAnIdRatherThanLoseThem() throws Exception {
         try (JMSContext amqp = new JmsConnectionFactory("amqp://127.0.0.1:" + artemis.amqpPort()).createContext()) {
             Queue queue = amqp.createQueue("anonymous");
@@ -305,6 +319,9 @@ class MoveBacklogTest {
                 message.setIntProperty("number", number);
                 message.setStringProperty("JMSXGroupID", "group-" + number % 3);
                 message.setJMSCorrelationID("correlation-" + number);
+                if (broker == activeMq) { // the client of Artemis refuses such names
+                    message.setStringProperty("order.region", "eu");
+                }
                 message.setJMSType("order");
                 message.setJMSReplyTo(session.createQueue("replies"));
                 producer.send(message, DeliveryMode.PERSISTENT, PRIORITY, number % 2 * TIME_TO_LIVE.toMillis());
@@ -387,6 +404,8 @@ class MoveBacklogTest {
                 assertThat(message.getJMSType()).isEqualTo("order");
                 assertThat(((Queue) message.getJMSReplyTo()).getQueueName()).isEqualTo("replies");
                 assertThat(message.getJMSPriority()).isEqualTo(PRIORITY);
+                assertThat(message.getStringProperty("order.region"))
+                        .isEqualTo(sent.get(number).getStringProperty("order.region"));
                 Message original = sent.get(number);
                 assertThat(message.getJMSExpiration()).isEqualTo(original.getJMSExpiration());
                 assertThat(message.getJMSTimestamp()).isEqualTo(original.getJMSTimestamp());
@@ -399,7 +418,9 @@ class MoveBacklogTest {
 
     private static Connection connect() throws JMSException {
         Connection connection = new JmsConnectionFactory(
-                        Endpoints.USER, Endpoints.PASSWORD, cluster.addresses().get(0))
+                        Endpoints.USER,
+                        Endpoints.PASSWORD,
+                        cluster.addresses().get(0) + "?jms.validatePropertyNames=false")
                 .createConnection();
         connection.start();
         return connection;

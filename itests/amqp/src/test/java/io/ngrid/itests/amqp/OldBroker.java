@@ -17,8 +17,7 @@ import org.apache.activemq.command.ActiveMQQueue;
  *
  * @param factory the broker's own client, with its own protocol
  */
-record OldBroker(int amqpPort, ConnectionFactory factory, Sizes sizes, AutoCloseable server)
-        implements AutoCloseable {
+record OldBroker(int amqpPort, ConnectionFactory factory, Sizes sizes, AutoCloseable server) implements AutoCloseable {
 
     /** A queue that Artemis does not create for a client. */
     static final String MISSING = "missing";
@@ -60,7 +59,8 @@ record OldBroker(int amqpPort, ConnectionFactory factory, Sizes sizes, AutoClose
                 .setJMXManagementEnabled(false)
                 .setMaxDiskUsage(-1)
                 .addAddressSetting(
-                        MISSING, new AddressSettings().setAutoCreateQueues(false).setAutoCreateAddresses(false))
+                        MISSING,
+                        new AddressSettings().setAutoCreateQueues(false).setAutoCreateAddresses(false))
                 .addAcceptorConfiguration("all", address);
         ActiveMQServer server = ActiveMQServers.newActiveMQServer(configuration);
         server.start();

@@ -182,7 +182,8 @@ class ArchiveIT {
 
     @Test
     void moveBacklogFindsItsJar() throws IOException {
-        assertThat(KarafNodes.run(new ProcessBuilder(home.resolve("bin/ngrid-move-backlog").toString(), "--help")))
+        assertThat(KarafNodes.run(new ProcessBuilder(
+                        home.resolve("bin/ngrid-move-backlog").toString(), "--help")))
                 .contains("usage: ngrid-move-backlog", "NGRID_PASSWORD");
     }
 

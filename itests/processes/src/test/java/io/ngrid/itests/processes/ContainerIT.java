@@ -193,7 +193,9 @@ class ContainerIT {
                 .filteredOn(resource -> resource.contains("name: ngrid-amqp\n"))
                 .singleElement()
                 .asString()
-                .contains("kind: Service\n", "port: " + files.pod("ngrid-0", "test").get("NGRID_AMQP_PORT"))
+                .contains(
+                        "kind: Service\n",
+                        "port: " + files.pod("ngrid-0", "test").get("NGRID_AMQP_PORT"))
                 .doesNotContain("publishNotReadyAddresses", "clusterIP");
         assertThat(files.text("compose.yaml")).contains("127.0.0.1:8181" + files.probePath("readinessProbe"));
         Map<String, String> first = files.composeService("node-1");
