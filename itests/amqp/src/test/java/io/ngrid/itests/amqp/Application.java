@@ -173,7 +173,9 @@ final class Application implements AutoCloseable {
     /** Waits for the event {@link #END}, and returns those before it. */
     List<String> eventsUntilEnd() throws InterruptedException {
         List<String> taken = new ArrayList<>();
-        for (String event; !(event = events(1).get(0)).equals(END); ) {
+        for (String event = events(1).get(0);
+                !event.equals(END);
+                event = events(1).get(0)) {
             taken.add(event);
         }
         return taken;

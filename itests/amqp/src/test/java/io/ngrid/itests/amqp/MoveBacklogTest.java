@@ -319,7 +319,7 @@ class MoveBacklogTest {
                 message.setIntProperty("number", number);
                 message.setStringProperty("JMSXGroupID", "group-" + number % 3);
                 message.setJMSCorrelationID("correlation-" + number);
-                if (broker == activeMq) { // the client of Artemis refuses such names
+                if (broker.equals(activeMq)) { // the client of Artemis refuses such names
                     message.setStringProperty("order.region", "eu");
                 }
                 message.setJMSType("order");
