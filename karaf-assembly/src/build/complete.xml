@@ -24,7 +24,7 @@
     <concat destfile="${home}/THIRD-PARTY-NOTICES.txt">
       <sort>
         <fileset dir="${module}/../bundles" includes="**/src/main/resources/META-INF/THIRD-PARTY-NOTICES.txt"
-                 excludes="**/target/**,*jms-client/**"/>
+                 excludes="**/target/**,jms-client/**"/>
       </sort>
     </concat>
 
