@@ -8,15 +8,20 @@ import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
+import java.util.Objects;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The service object of one bundle. */
+/** The service object of one bundle, or of one file of pax-jms. */
 final class BundleFactory implements QueueConnectionFactory, TopicConnectionFactory {
     private final ConnectionPool pool;
+    private final Login defaultLogin;
+    private final @Nullable String clientId;
 
-    BundleFactory(ConnectionPool pool) {
+    BundleFactory(ConnectionPool pool, Login defaultLogin, @Nullable String clientId) {
         this.pool = pool;
+        this.defaultLogin = defaultLogin;
+        this.clientId = clientId;
     }
 
     /** Spring keys a transaction by the factory. Behind a proxy of Blueprint, this one may be replaced before its end. */
@@ -27,11 +32,25 @@ final class BundleFactory implements QueueConnectionFactory, TopicConnectionFact
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof BundleFactory factory && factory.pool.equals(pool);
+        return other instanceof BundleFactory factory
+                && factory.pool.equals(pool)
+                && factory.defaultLogin.equals(defaultLogin)
+                && Objects.equals(factory.clientId, clientId);
     }
 
     private LentConnection lend(@Nullable String user, @Nullable String password) throws JMSException {
-        return new LentConnection(pool, pool.borrow(Login.of(user, password)));
+        Login login = Login.of(user, password);
+        SessionCache borrowed = pool.borrow(login.equals(Login.NONE) ? defaultLogin : login);
+        LentConnection connection = new LentConnection(pool, borrowed);
+        if (clientId != null) {
+            try {
+                connection.setClientID(clientId);
+            } catch (JMSException e) {
+                pool.discard(borrowed);
+                throw e;
+            }
+        }
+        return connection;
     }
 
     @Override

@@ -105,7 +105,7 @@ final class ConnectionPool {
 
     static JMSException withdrawn() {
         return new IllegalStateException("This connection factory of NGrid is closed, because NGrid's JMS bundle or"
-                + " the application's bundle has stopped, io.ngrid.jms.cfg has changed, or its roles have lost their"
+                + " the application's bundle has stopped, its file in etc has changed, or its roles have lost their"
                 + " permissions. Get the service again.");
     }
 }

@@ -9,6 +9,7 @@ import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsConnectionExtensions;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.util.FactoryFinder;
+import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of one bundle to the {@link LocalServer}. */
 final class Connector {
@@ -30,9 +31,10 @@ final class Connector {
     private final LocalServer server;
     private final JmsSettings settings;
     private final String bundleName;
-    private final ClassLoader application;
+    private final @Nullable ClassLoader application;
 
-    Connector(LocalServer server, JmsSettings settings, String bundleName, ClassLoader application) {
+    /** Without a loader of the application, connections use the context class loader of their callers. */
+    Connector(LocalServer server, JmsSettings settings, String bundleName, @Nullable ClassLoader application) {
         this.server = server;
         this.settings = settings;
         this.bundleName = bundleName;
@@ -61,7 +63,7 @@ final class Connector {
         // The connection's threads inherit this loader, and call the application's listeners with it.
         Thread thread = Thread.currentThread();
         ClassLoader context = thread.getContextClassLoader();
-        thread.setContextClassLoader(application);
+        thread.setContextClassLoader(application == null ? context : application);
         try {
             return new SessionCache(
                     (JmsConnection) factory.createConnection(login.user(), login.password()), provider, login);

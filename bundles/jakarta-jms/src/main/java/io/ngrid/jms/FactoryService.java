@@ -55,7 +55,7 @@ final class FactoryService implements ServiceFactory<ConnectionFactory>, Synchro
     }
 
     /** Listener containers such as Spring's reconnect when they learn that their connection is gone. */
-    private static void tell(ExceptionListener listener) {
+    static void tell(ExceptionListener listener) {
         try {
             listener.onException(ConnectionPool.withdrawn());
         } catch (RuntimeException e) {
@@ -65,7 +65,7 @@ final class FactoryService implements ServiceFactory<ConnectionFactory>, Synchro
 
     @Override
     public ConnectionFactory getService(Bundle bundle, ServiceRegistration<ConnectionFactory> registration) {
-        return new BundleFactory(pools.computeIfAbsent(bundle, this::newPool));
+        return new BundleFactory(pools.computeIfAbsent(bundle, this::newPool), Login.NONE, null);
     }
 
     private ConnectionPool newPool(Bundle bundle) {

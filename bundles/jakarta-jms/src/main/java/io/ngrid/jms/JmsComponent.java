@@ -1,26 +1,26 @@
 package io.ngrid.jms;
 
-import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.NGridException;
-import io.ngrid.api.Printable;
-import io.ngrid.spi.settings.ConfigFile;
-import io.ngrid.spi.settings.SettingException;
 import java.net.URI;
 import java.util.Dictionary;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ManagedService;
+import org.osgi.service.cm.ManagedServiceFactory;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -32,9 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers the connection factory once it has a configuration and the AMQP server has started. The factory then stays
- * registered while the server restarts, so that applications keep their connections. Settings whose roles the server
- * refuses leave the previous factory in place, and apply when the server accepts them.
+ * Keeps a {@link ConfiguredFactory} for io.ngrid.jms.cfg and for each io.ngrid.jms.factory-LABEL.cfg, and keeps their names
+ * unique: the main file has precedence, and otherwise the factory that already has the name.
  *
  * <p>Uses Configuration Admin directly, because Declarative Services would prefer a copy such as io.ngrid.jms-old.cfg.
  */
@@ -42,11 +41,14 @@ import org.slf4j.LoggerFactory;
         service = ManagedService.class,
         immediate = true,
         name = "io.ngrid.jakarta.jms",
-        property = "service.pid=io.ngrid.jms",
+        property = "service.pid=" + ConfiguredFactory.MAIN_PID,
         configurationPolicy = ConfigurationPolicy.IGNORE)
 public final class JmsComponent implements ManagedService {
     private static final Logger LOG = LoggerFactory.getLogger(JmsComponent.class);
     private static final long STOP_SECONDS = 60;
+
+    /** Not the main file's PID, whose backup copies would become factories. */
+    private static final String NAMED_PID = "io.ngrid.jms.factory";
 
     /**
      * Applications start and stop within a change of the service, and may then wait for the node. That must not hold up
@@ -60,28 +62,31 @@ public final class JmsComponent implements ManagedService {
             });
 
     private final BundleContext context;
+    private volatile @Nullable ServiceRegistration<?> namedFiles;
 
     // Guarded by this.
     private @Nullable Function<Set<String>, URI> logins;
-    private @Nullable JmsSettings wanted;
-    private Map<String, ?> wantedFile = Map.of();
-    private @Nullable JmsSettings applied;
-    private @Nullable URI login;
-    private LocalServer server = new LocalServer();
-    private @Nullable String invalidFile;
-    private @Nullable String refusedLogin;
+    private final ConfiguredFactory main;
+    private final Map<String, ConfiguredFactory> named = new TreeMap<>();
 
     // Confined to the executor.
     private final Problem problem;
-    private @Nullable LocalServer registered;
-    private Runnable withdraw = () -> {};
 
     @Activate
     public JmsComponent(BundleContext context) {
         this.context = context;
+        main = new ConfiguredFactory(ConfiguredFactory.MAIN_PID, context, executor);
         problem = new Problem(context);
         executor.allowCoreThreadTimeOut(true);
         executor.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after deactivation
+    }
+
+    @Activate
+    void activate() {
+        namedFiles = context.registerService(
+                ManagedServiceFactory.class,
+                new NamedFiles(),
+                FrameworkUtil.asDictionary(Map.of(Constants.SERVICE_PID, NAMED_PID)));
     }
 
     /** The service has only types of the JDK, so that an update of the server's bundle does not refresh this one. It
@@ -94,117 +99,99 @@ public final class JmsComponent implements ManagedService {
             updated = "bindLogins")
     synchronized void bindLogins(Function<Set<String>, URI> service) {
         logins = service;
-        logIn();
-        report();
+        apply();
     }
 
     synchronized void unbindLogins(Function<Set<String>, URI> service) {
         if (Objects.equals(logins, service)) {
             logins = null;
-            login = null;
-            server.stopped();
+            all().forEach(ConfiguredFactory::serverStopped);
             // The server will not return, and applications that wait for it would keep the container from stopping.
             if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING) {
-                unconfigure();
+                all().forEach(ConfiguredFactory::unconfigure);
             }
         }
     }
 
     @Override
     public synchronized void updated(@Nullable Dictionary<String, ?> file) {
-        try {
-            if (file == null) {
-                unconfigure();
-            } else {
-                Map<String, ?> content = Map.copyOf(FrameworkUtil.asMap(file));
-                ConfigFile.refuseEmptied(wanted == null ? Map.of() : wantedFile, content);
-                wanted = JmsSettings.parse(new ConfigFile(content));
-                wantedFile = content;
-                logIn();
+        update(main, file);
+    }
+
+    private final class NamedFiles implements ManagedServiceFactory {
+        @Override
+        public String getName() {
+            return "NGrid's named JMS connection factories";
+        }
+
+        @Override
+        public void updated(String pid, @Nullable Dictionary<String, ?> file) {
+            synchronized (JmsComponent.this) {
+                update(named.computeIfAbsent(pid, key -> new ConfiguredFactory(key, context, executor)), file);
+                if (file == null) {
+                    named.remove(pid);
+                }
             }
-            invalidFile = null;
-        } catch (ConfigurationException e) {
-            invalidFile = SettingException.withoutSource(e);
         }
-        report();
-    }
 
-    private void report() {
-        String reason = invalidFile != null ? invalidFile : refusedLogin;
-        executor.execute(() -> problem.show(reason == null ? null : "etc/io.ngrid.jms.cfg is not applied: " + reason));
-    }
-
-    private synchronized void unconfigure() {
-        wanted = null;
-        refusedLogin = null;
-        discardFactory();
-    }
-
-    private void logIn() {
-        refusedLogin = null;
-        if (wanted != null && logins != null && !tryToApply(wanted, logins) && applied != null) {
-            var unused = tryToApply(applied, logins);
+        @Override
+        public void deleted(String pid) {
+            updated(pid, null);
         }
     }
 
-    private boolean tryToApply(JmsSettings next, Function<Set<String>, URI> service) {
-        URI granted;
-        try {
-            granted = service.apply(next.roles());
-        } catch (NGridException e) {
-            refusedLogin = Objects.requireNonNullElse(refusedLogin, Printable.message(e.getMessage()));
-            // Other failures are those of a server that is stopping, and say nothing about the roles.
-            if (e instanceof ConfigurationException && next.equals(applied)) {
-                discardFactory();
-            }
-            return false;
+    private void update(ConfiguredFactory factory, @Nullable Dictionary<String, ?> file) {
+        if (file == null) {
+            factory.unconfigure();
+        } else {
+            factory.read(Map.copyOf(FrameworkUtil.asMap(file)));
         }
-        if (applied != null && !applied.isEquivalent(next)) {
-            discardFactory();
-        }
-        applied = next;
-        LocalServer target = server;
-        if (!granted.equals(login)) {
-            login = granted;
-            target.started(granted, passwordCheck(service));
-        }
-        executor.execute(() -> offer(target, next));
-        return true;
+        apply();
     }
 
-    @SuppressWarnings("unchecked") // the service can have only types of the JDK
-    private static BiPredicate<String, String> passwordCheck(Function<Set<String>, URI> service) {
-        return service instanceof BiPredicate<?, ?> check
-                ? (BiPredicate<String, String>) check
-                : (user, password) -> true;
+    /** The main factory is last, because the server warns of empty roles only if the last login has them. */
+    private Stream<ConfiguredFactory> all() {
+        return Stream.concat(named.values().stream(), Stream.of(main));
     }
 
-    private void discardFactory() {
-        applied = null;
-        login = null;
-        server.stopped();
-        server = new LocalServer();
-        executor.execute(this::withdraw);
+    private void apply() {
+        named.values().stream()
+                .filter(factory -> isWantedByMain(factory.appliedName()))
+                .forEach(ConfiguredFactory::discard);
+        // A factory may release a name for which an earlier one waits.
+        List<String> before;
+        do {
+            before = appliedNames();
+            all().forEach(factory -> factory.apply(logins, rivalOf(factory)));
+        } while (!before.equals(appliedNames()));
+        String text = all().flatMap(factory -> factory.problem().stream()).collect(Collectors.joining(". "));
+        executor.execute(() -> problem.show(text.isEmpty() ? null : text));
     }
 
-    private void offer(LocalServer target, JmsSettings current) {
-        if (!target.equals(registered)) {
-            withdraw = new FactoryService(target, current).register(context);
-            registered = target;
-            LOG.info("event=jms_factory_registered name={}", current.name());
-        }
+    private List<String> appliedNames() {
+        return all().map(factory -> Objects.toString(factory.appliedName(), "")).toList();
     }
 
-    private void withdraw() {
-        Runnable previous = withdraw;
-        withdraw = () -> {};
-        registered = null;
-        previous.run();
+    private boolean isWantedByMain(@Nullable String name) {
+        return name != null && name.equals(main.wantedName());
+    }
+
+    private @Nullable ConfiguredFactory rivalOf(ConfiguredFactory factory) {
+        String name = factory.wantedName();
+        return all().filter(other -> name != null && !other.equals(factory))
+                .filter(other ->
+                        Objects.equals(name, other.appliedName()) || (other.equals(main) && isWantedByMain(name)))
+                .findFirst()
+                .orElse(null);
     }
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        unconfigure();
+        Objects.requireNonNull(namedFiles).unregister();
+        synchronized (this) {
+            logins = null; // an update that is in progress must not register a factory
+            all().forEach(ConfiguredFactory::unconfigure);
+        }
         executor.execute(() -> problem.show(null));
         executor.shutdown();
         if (!executor.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {

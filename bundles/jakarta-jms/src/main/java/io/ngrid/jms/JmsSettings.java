@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The content of {@code io.ngrid.jms.cfg}, which the bundles of both JMS APIs read.
+ * The content of {@code io.ngrid.jms.cfg} or of a named factory's file, which the bundles of both JMS APIs read.
  *
  * @param name the name of this bundle's factory
  * @param roles the roles of the connections that name no user; empty if the value is, which the server interprets
@@ -17,14 +17,29 @@ import java.util.Set;
  */
 record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, String> options) {
     static final boolean JAKARTA = ConnectionFactory.class.getName().startsWith("jakarta");
+    static final String NAME_KEY = JAKARTA ? "jakarta.name" : "name";
     private static final String ROLES = "roles";
     private static final Set<String> ADMIN = Set.of("admin");
     private static final Value<List<String>> ROLE_NAMES = Value.list("names of roles, separated by commas", ",;");
 
     /** Throws {@link io.ngrid.api.ConfigurationException} for an unknown key or an invalid value. */
     static JmsSettings parse(ConfigFile file) {
-        String name = name(file, "name", "ngrid");
-        String jakartaName = name(file, "jakarta.name", "ngrid-jakarta");
+        return parse(file, name(file, "name", "ngrid"), "ngrid-jakarta");
+    }
+
+    /** A named factory has no default roles, so that a forgotten line does not grant those of an administrator. */
+    static JmsSettings parseNamed(ConfigFile file) {
+        for (String key : List.of("name", ROLES)) {
+            if (file.read(key, Value.text("text")) == null) {
+                throw file.error(key, "is missing or empty; a named factory needs both name and roles", null);
+            }
+        }
+        String name = name(file, "name", "");
+        return parse(file, name, name + "-jakarta");
+    }
+
+    private static JmsSettings parse(ConfigFile file, String name, String defaultJakartaName) {
+        String jakartaName = name(file, "jakarta.name", defaultJakartaName);
         Set<String> roles = roles(file);
         int idleMax = file.read("pool.idle.max", Value.number(0, 999).map(Math::toIntExact), 8);
         return new JmsSettings(JAKARTA ? jakartaName : name, roles, idleMax, QpidOptions.read(file));

@@ -8,6 +8,7 @@ import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.message.facade.JmsObjectMessageFacade;
 import org.apache.qpid.jms.provider.ProviderException;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps one connection attached to the {@link LocalServer} across its restarts. */
 final class LocalProvider extends NGridProvider {
@@ -19,9 +20,9 @@ final class LocalProvider extends NGridProvider {
     private static final int ATTEMPTS_DURING_RESTART = (int) (LocalServer.WAIT.toMillis() / RETRY_MILLIS);
 
     private final LocalServer server;
-    private final ClassLoader application;
+    private final @Nullable ClassLoader application;
 
-    LocalProvider(LocalServer server, ClassLoader application) {
+    LocalProvider(LocalServer server, @Nullable ClassLoader application) {
         super(List.of(), Map.of());
         this.server = server;
         this.application = application;
@@ -52,7 +53,7 @@ final class LocalProvider extends NGridProvider {
     @Override
     public void onInboundMessage(JmsInboundMessageDispatch envelope) {
         JmsMessage message = envelope.getMessage();
-        if (message != null && message.getFacade() instanceof JmsObjectMessageFacade body) {
+        if (application != null && message != null && message.getFacade() instanceof JmsObjectMessageFacade body) {
             envelope.setMessage(new BundleObjectMessage(body, application));
         }
         super.onInboundMessage(envelope);

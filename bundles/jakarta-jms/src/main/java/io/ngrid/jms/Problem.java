@@ -3,6 +3,7 @@ package io.ngrid.jms;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -24,6 +25,9 @@ final class Problem implements ClientGateway {
 
     /** Takes {@code null} if all is well. Only one thread may call it. */
     void show(@Nullable String problem) {
+        if (Objects.equals(text, problem)) {
+            return;
+        }
         text = problem;
         if (problem != null) {
             LOG.error("{}", problem);

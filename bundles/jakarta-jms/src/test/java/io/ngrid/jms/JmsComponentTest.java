@@ -1,7 +1,9 @@
 package io.ngrid.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.ClientGateway;
 import io.ngrid.api.ConfigurationException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -13,10 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.cm.ManagedServiceFactory;
 
 /** Which changes register and withdraw the factory, and the service that shows a problem. */
 class JmsComponentTest {
@@ -30,10 +34,25 @@ class JmsComponentTest {
         return URI.create("amqp://user:password@127.0.0.1:1");
     };
 
+    private ManagedServiceFactory namedFiles;
+    private volatile ClientGateway problem;
+
+    @BeforeEach
+    void activate() {
+        component.activate();
+    }
+
     private BundleContext context() {
         return fake(BundleContext.class, (proxy, method, arguments) -> {
             if (!method.getName().equals("registerService")) {
                 return null;
+            }
+            if (arguments[1] instanceof ManagedServiceFactory files) {
+                namedFiles = files;
+                return fake(ServiceRegistration.class, (registration, unregister, none) -> null);
+            }
+            if (arguments[1] instanceof ClientGateway gateway) {
+                problem = gateway;
             }
             Object name = arguments[2] instanceof Dictionary<?, ?> properties ? properties.get("name") : "problem";
             events.add("+" + name);
@@ -47,6 +66,15 @@ class JmsComponentTest {
 
     private void configure(Map<String, String> file) {
         component.updated(FrameworkUtil.asDictionary(file));
+    }
+
+    private void configure(String label, Map<String, String> file) throws Exception {
+        namedFiles.updated("io.ngrid.jms.factory~" + label, FrameworkUtil.asDictionary(file));
+    }
+
+    private void awaitProblem(String text) {
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(problem.problem()).hasValue(text));
     }
 
     /** Deactivation waits for the component's thread, and withdraws the factory before the problem. */
@@ -101,5 +129,56 @@ class JmsComponentTest {
         component.bindLogins(logins);
 
         assertThat(eventsUntilDeactivated()).containsExactly("+f", "-f", "+problem", "-problem");
+    }
+
+    @Test
+    void aNamedFileAffectsOnlyItsFactory() throws Exception {
+        component.bindLogins(logins);
+        configure(Map.of("jakarta.name", "f"));
+        configure("a", Map.of("name", "a", "roles", "a, b"));
+        configure("b", Map.of("name", "b", "jakarta.name", "b", "roles", "admin"));
+        configure("a", Map.of("name", "a", "roles", "admin"));
+        namedFiles.deleted("io.ngrid.jms.factory~a");
+
+        assertThat(eventsUntilDeactivated())
+                .containsExactly("+f", "+a-jakarta", "+b", "-a-jakarta", "+a-jakarta", "-a-jakarta", "-b", "-f");
+    }
+
+    @Test
+    void eachInvalidNamedFileIsReported() throws Exception {
+        component.bindLogins(logins);
+        configure("a", Map.of("name", "a", "roles", ""));
+        configure("b", Map.of("roles", "admin"));
+        configure("c", Map.of("name", "c", "roles", "unknown"));
+
+        String missing = " is missing or empty; a named factory needs both name and roles. ";
+        awaitProblem("etc/io.ngrid.jms.factory-a.cfg is not applied: roles" + missing
+                + "etc/io.ngrid.jms.factory-b.cfg is not applied: name" + missing
+                + "etc/io.ngrid.jms.factory-c.cfg is not applied: refused");
+        assertThat(eventsUntilDeactivated()).containsExactly("+problem", "-problem");
+    }
+
+    @Test
+    void theMainFileTakesItsNameFromAnEarlierFile() throws Exception {
+        component.bindLogins(logins);
+        configure("a", Map.of("name", "ngrid", "roles", "a, b"));
+        configure(Map.of("roles", "admin"));
+
+        awaitProblem("etc/io.ngrid.jms.factory-a.cfg is not applied: etc/io.ngrid.jms.cfg already uses the name"
+                + " ngrid-jakarta; change the key jakarta.name");
+        assertThat(eventsUntilDeactivated())
+                .containsExactly(
+                        "+ngrid-jakarta", "-ngrid-jakarta", "+ngrid-jakarta", "+problem", "-ngrid-jakarta", "-problem");
+    }
+
+    @Test
+    void aRefusedNameAppliesWhenItsFactoryIsRenamed() throws Exception {
+        component.bindLogins(logins);
+        configure("b", Map.of("name", "x", "roles", "admin"));
+        configure("a", Map.of("name", "x", "roles", "a, b"));
+        configure("b", Map.of("name", "y", "roles", "admin"));
+
+        assertThat(eventsUntilDeactivated())
+                .startsWith("+x-jakarta", "+problem", "-x-jakarta", "+y-jakarta", "+x-jakarta", "-problem");
     }
 }
