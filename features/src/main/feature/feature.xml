@@ -51,6 +51,9 @@
     <conditional>
       <condition>ngrid-jms</condition>
       <bundle>mvn:io.ngrid/ngrid-jms/${project.version}</bundle>
+      <!-- Outside a conditional, Karaf would prefer the export of version 1.1 to the container's API. -->
+      <bundle>mvn:io.ngrid/ngrid-jms/${project.version}/jar/api</bundle>
+      <bundle>mvn:io.ngrid/ngrid-jms/${project.version}/jar/api11</bundle>
     </conditional>
     <conditional>
       <condition>ngrid-jakarta-jms</condition>
