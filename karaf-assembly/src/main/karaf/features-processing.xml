@@ -2,8 +2,19 @@
 <!-- Changes Karaf's features, in the build and at run time. -->
 <featuresProcessing xmlns="http://karaf.apache.org/xmlns/features-processing/v1.0.0"
                     xmlns:f="http://karaf.apache.org/xmlns/features/v1.6.0">
-  <!-- The original versions have published vulnerabilities. -->
+  <!-- For Camel: Spring's features would install parts of a second Karaf, and JMS needs none of the others, which Camel 2 refers to. -->
+  <blacklistedRepositories>
+    <repository>mvn:org.apache.karaf.features/standard/4.4.7/xml/features</repository>
+    <repository>mvn:org.ops4j.pax.web/pax-web-features/8.0.30/xml/features</repository>
+    <repository>mvn:org.apache.cxf.karaf/apache-cxf/3.3.10/xml/features</repository>
+    <repository>mvn:org.apache.jclouds.karaf/jclouds-karaf/2.1.1/xml/features</repository>
+    <repository>mvn:ca.uhn.hapi.fhir.karaf/hapi-fhir/3.5.0/xml/features</repository>
+  </blacklistedRepositories>
   <bundleReplacements>
+    <!-- The version of the jms commands that NGrid is tested with. -->
+    <bundle mode="maven" originalUri="mvn:org.apache.karaf.jms/org.apache.karaf.jms.core/4.4.10"
+            replacement="mvn:org.apache.karaf.jms/org.apache.karaf.jms.core/4.4.9"/>
+    <!-- The original versions have published vulnerabilities. -->
     <bundle mode="maven" originalUri="mvn:org.apache.felix/org.apache.felix.http.jetty/[4,5)"
             replacement="mvn:org.apache.felix/org.apache.felix.http.jetty12/@felix.http.version@"/>
     <bundle mode="maven" originalUri="mvn:org.apache.felix/org.apache.felix.http.servlet-api/[0,@felix.servlet-api.version@)"

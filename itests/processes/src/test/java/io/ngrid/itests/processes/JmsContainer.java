@@ -1,25 +1,34 @@
 package io.ngrid.itests.processes;
 
+import static io.ngrid.itests.processes.JmsPage.INTERNALS;
+import static io.ngrid.itests.processes.JmsPage.MANUAL;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.itests.caches.BoundedCaches;
+import io.ngrid.itests.javax.JavaxProbe;
 import io.ngrid.itests.jms.JmsProbe;
 import io.ngrid.itests.watcher.Watcher;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** One stock Karaf for a test class, with Karaf's feature jms, Camel and the feature ngrid, but none of NGrid's JMS features. */
+/** One stock Karaf for a test class, with Karaf's feature jms, Camel 3 and the feature ngrid, but none of NGrid's JMS features. */
 final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    private static final String LOCAL_REPOSITORY = "org.ops4j.pax.url.mvn.localRepository";
+
     final int amqpPort = Ports.free(1)[0];
     private final KarafNodes karafs = new KarafNodes();
     private ShopContainer karaf;
@@ -32,38 +41,38 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         karafs.beforeEach(context);
         karaf = new ShopContainer(karafs.stock("node-1"));
         KarafInstance instance = karaf.karaf();
-        instance.edit(
-                "org.ops4j.pax.url.mvn.cfg",
-                Map.of(
-                        "org.ops4j.pax.url.mvn.localRepository",
-                        System.getProperty("org.ops4j.pax.url.mvn.localRepository"),
-                        "org.ops4j.pax.url.mvn.repositories",
-                        "https://repo.maven.apache.org/maven2@id=central"));
+        instance.edit("org.ops4j.pax.url.mvn.cfg", Map.of(LOCAL_REPOSITORY, System.getProperty(LOCAL_REPOSITORY)));
         Files.writeString(
-                file("etc/org.apache.karaf.features.xml"), JmsPage.blocks("xml").get(0));
+                file("etc/org.apache.karaf.features.xml"),
+                INTERNALS.blocks("xml").get(0));
         Files.writeString(
                 file("etc/users.properties"),
                 "shop = secret,shop\nreader = secret,viewer\n",
                 StandardOpenOption.APPEND);
         Files.writeString(
                 file("etc/io.ngrid.queue-letters.cfg"),
-                JmsPage.blocks("properties").get(0));
+                MANUAL.blocks("properties").get(0));
         instance.edit("io.ngrid.node.cfg", Map.of("port", "" + Ports.free(1)[0], "operation.timeout", "2m"));
         instance.edit("io.ngrid.amqp.cfg", Map.of("port", "" + amqpPort, "role.shop.send", "letters"));
         instance.edit("io.ngrid.jms.cfg", Map.of("jms.deserializationPolicy.allowList", "java.lang, io.ngrid.itests"));
         instance.start();
         probe = new TestBundle("probe").packageOf(JmsProbe.class).writeTo(karafs.directory());
-        example = JmsPage.bundle(karafs.directory());
         Path watcher = new TestBundle("watcher")
                 .packageOf(Watcher.class)
                 .header("Bundle-Activator", Watcher.class.getName())
                 .writeTo(karafs.directory());
         KarafNodes.awaitBoot(karaf.karaf());
-        JmsPage.commands("feature:repo-add").forEach(this::run);
+        run(MANUAL.command("config:property-set"));
+        for (String command : MANUAL.commands("feature:repo-add")) {
+            // The new setting applies asynchronously.
+            eventually().untilAsserted(() -> run(command));
+        }
         run("kar:install file:" + System.getProperty("ngrid.kar"));
-        karaf.shell(JmsPage.command("feature:install jms") + " ngrid");
+        String camel = MANUAL.command("feature:install camel");
+        karaf.shell(camel + MANUAL.command("feature:install jms").replace("feature:install", "") + " ngrid");
         // Those features refresh the shell, which ends the command before it can report.
         awaitOutput("ngrid:status; camel:context-list; jms:connectionfactories", "LEADER");
+        example = MANUAL.bundle(karafs.directory(), camelJars());
         run("bundle:install -s " + watcher.toUri());
     }
 
@@ -77,11 +86,35 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         karafs.close(failed || context.getExecutionException().isPresent());
     }
 
-    /** Starts the bundles {@code probe} and {@code example}, and the Camel routes. */
+    /** The jars of Camel and Spring, which Karaf has downloaded. */
+    private List<String> camelJars() {
+        return Pattern.compile("mvn:org\\.apache\\.(camel|servicemix)\\S+")
+                .matcher(run("bundle:list -t 0 -l --no-format"))
+                .results()
+                .map(url -> System.getProperty(LOCAL_REPOSITORY)
+                        + Kar.path(url.group()).substring("repository".length()))
+                .toList();
+    }
+
+    /** Starts the bundles {@code probe} and {@code example}, and a {@link JavaxProbe} for each version of its API. */
     void deployApplications() throws IOException {
-        run("bundle:install -s " + probe.toUri() + " " + example.toUri());
-        Files.move(Files.writeString(file("routes.xml"), JmsPage.blocks("xml").get(1)), file("deploy/routes.xml"));
+        run("bundle:install -s " + probe.toUri() + " " + example.toUri() + " " + javaxProbe("jms11", "[1.1,2)") + " "
+                + javaxProbe("jms20", "[2.0,3)"));
         awaitProbe();
+    }
+
+    private URI javaxProbe(String name, String versions) throws IOException {
+        return new TestBundle(name)
+                .packageOf(JavaxProbe.class)
+                .header("Bundle-Activator", JavaxProbe.class.getName())
+                .header("Import-Package", "javax.jms;version=\"" + versions + "\",*")
+                .writeTo(karafs.directory())
+                .toUri();
+    }
+
+    /** Creates or replaces a file in one step, so that Karaf never reads a part of it. */
+    void write(String name, String text) throws IOException {
+        Files.move(Files.writeString(file("draft"), text), file(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     void emptyBoundedCaches() throws IOException {

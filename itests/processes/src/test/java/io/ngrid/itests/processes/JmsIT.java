@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.awaitility.core.ConditionTimeoutException;
@@ -38,7 +39,7 @@ class JmsIT {
     static void installWhileThePortIsBusy() throws IOException {
         assertThat(KARAF.run("bundle:list -s")).contains("io.ngrid.node").doesNotContain("io.ngrid.amqp");
         try (ServerSocket busy = new ServerSocket(KARAF.amqpPort, 1, InetAddress.getLoopbackAddress())) {
-            KARAF.run(JmsPage.command("feature:install ngrid"));
+            KARAF.run(JmsPage.MANUAL.command("feature:install ngrid"));
             assertThat(KARAF.file(Watcher.FILE))
                     .as("stopped or refreshed bundles")
                     .isEmptyFile();
@@ -71,7 +72,7 @@ class JmsIT {
 
     @Test
     void anOrderPassesTheCommandTheComponentCamelAndAWorker() throws IOException {
-        KARAF.run(JmsPage.command("jms:send"));
+        KARAF.run(JmsPage.MANUAL.command("jms:send"));
 
         KARAF.awaitText("console.log", "posted: letter with invoice for book");
     }
@@ -85,7 +86,94 @@ class JmsIT {
     void theContainerKeepsItsJmsApi() {
         assertThat(KARAF.run("package:exports -p javax.jms --no-format"))
                 .contains("javax.jms-api")
-                .doesNotContain("ngrid");
+                .doesNotContain("geronimo-jms_2.0");
+    }
+
+    @Test
+    void aBundleForJms11SeesTheFactory() {
+        assertThat(KARAF.run("echo (jms11:send ngrid letters old)")).contains("sent");
+        KARAF.awaitText("console.log", "posted: old");
+    }
+
+    @Test
+    void theDistributionChangesTheFeaturesAsThisContainerDoes() throws IOException {
+        assertThat(KarafNodes.DISTRIBUTION.resolve("etc/org.apache.karaf.features.xml"))
+                .content()
+                .contains(Kar.urls(JmsPage.INTERNALS.blocks("xml").get(0).replace('"', '<')));
+    }
+
+    @Test
+    void aNamedFactoryHasItsOwnRolesAndConnections() throws IOException {
+        KARAF.write("etc/io.ngrid.jms-old.cfg", "name = backup\nroles = admin\n");
+        KARAF.write("etc/io.ngrid.jms.factory-post.cfg", "name = post\nroles = shop\n");
+        KARAF.write("etc/io.ngrid.jms.factory-twin.cfg", "name = ngrid\nroles = shop\n");
+        KARAF.write("etc/org.ops4j.connectionfactory-stamps.cfg", "name = stamps\ntype = ngrid.post\n");
+        for (String factory : List.of("post", "stamps")) {
+            KARAF.awaitOutput("echo (jms20:send " + factory + " letters named)", "sent");
+            assertThat(KARAF.run("echo (jms20:send " + factory + " orders x)")).contains("JMSSecurityException");
+        }
+        KARAF.awaitOutput("ngrid:status", "factory-twin.cfg is not applied: etc/io.ngrid.jms.cfg already uses");
+        KARAF.awaitOutput("service:list jakarta.jms.ConnectionFactory", "name = post-jakarta");
+        KARAF.run("jms20:hold ngrid; jms20:hold post; jms20:hold stamps");
+
+        KARAF.awaitWriteBack();
+        Files.delete(KARAF.file("etc/io.ngrid.jms.factory-post.cfg"));
+        Files.delete(KARAF.file("etc/io.ngrid.jms.factory-twin.cfg"));
+
+        KARAF.awaitOutput("echo (jms20:held ngrid) (jms20:held post) (jms20:held stamps)", "open closed closed");
+        assertThat(KARAF.run("jms:connectionfactories")).doesNotContain("post", "stamps", "backup");
+        eventually().until(() -> !KARAF.run("ngrid:status").contains("not applied"));
+    }
+
+    @Test
+    void aFileOfPaxJmsNeedsOnlyAnotherType() throws IOException {
+        KARAF.write("etc/org.ops4j.connectionfactory-moved.cfg", """
+                name = moved
+                type = ngrid
+                jms.url = tcp://127.0.0.1:61616
+                jms.userName = shop
+                jms.password = secret
+                jms.clientID = till
+                jms.useAsyncSend = true
+                pool = pooledjms
+                pool.maxConnections = 1
+                xa = false
+                """);
+
+        KARAF.awaitOutput("echo (jms20:send moved letters moved)", "sent");
+        assertThat(KARAF.run("echo (jms20:send moved orders x)")).contains("JMSSecurityException");
+        assertThat(KARAF.run("echo (jms20:id moved)")).contains("id=till");
+        KARAF.awaitText("data/log/karaf.log", "these keys are ignored: url, useAsyncSend.");
+    }
+
+    @Test
+    void aCreatedFactoryLoadsObjectsWithTheContextClassLoader() {
+        KARAF.run("jms:create -t ngrid created");
+
+        KARAF.awaitOutput("echo (jms20:object created)", "Letter[text=hello]");
+    }
+
+    @Test
+    void xaIsRefusedWithTheRemedy() throws IOException {
+        KARAF.write(
+                "etc/org.ops4j.connectionfactory-xa.cfg",
+                "name = twophase\ntype = ngrid\npool = pooledjms\nxa = true\n");
+
+        KARAF.awaitText("data/log/karaf.log", "NGrid has no XA");
+        assertThat(KARAF.run("jms:connectionfactories")).doesNotContain("twophase");
+    }
+
+    @Test
+    void theProviderFollowsPaxJmsWithoutARefreshOfNGrid() throws IOException {
+        KARAF.write("etc/org.ops4j.connectionfactory-late.cfg", "name = late\ntype = ngrid\n");
+        KARAF.awaitOutput("echo (jms20:send late letters before)", "sent");
+        KARAF.run("jms20:hold ngrid; jms20:hold late");
+
+        KARAF.run("bundle:refresh org.ops4j.pax.jms.pax-jms-api");
+
+        KARAF.awaitOutput(
+                "echo (jms20:held ngrid) (jms20:held late) (jms20:send late letters after)", "open closed sent");
+        KARAF.awaitOutput("jms:connectionfactories", "late");
     }
 
     @Test
@@ -237,7 +325,7 @@ class JmsIT {
         KARAF.awaitWriteBack();
         KARAF.run("config:edit io.ngrid.jms; config:property-delete jms.prefetchPolicy.al;"
                 + " config:property-set roles manager; config:update");
-        KARAF.awaitOutput("echo (probe:heard)", "io.ngrid.jms.cfg has changed");
+        KARAF.awaitOutput("echo (probe:heard)", "its file in etc has changed");
         KARAF.awaitOutput("echo (probe:send unknown x)", "JMSSecurityRuntimeException");
         assertThat(KARAF.probe("send orders pen")).isEqualTo("sent");
         KARAF.awaitText("console.log", "posted: letter with invoice for pen");
@@ -259,10 +347,23 @@ class JmsIT {
 
     @Test
     @Order(Order.DEFAULT + 2)
+    void camel2RunsTheSameRoutesInBlueprint() throws IOException {
+        KARAF.run("bundle:uninstall example; feature:uninstall camel-jms camel-core");
+        KARAF.run(JmsPage.INTERNALS.command("feature:repo-add"));
+        KARAF.run(JmsPage.INTERNALS.command("feature:install"));
+        KARAF.write("deploy/routes.xml", JmsPage.INTERNALS.blocks("xml").get(1));
+
+        KARAF.awaitOutput("echo (probe:request prices milk)", "milk costs 12");
+        assertThat(KARAF.probe("send invoices milk")).isEqualTo("sent");
+        KARAF.awaitOutput("ngrid:queue-browse letters", "letter with milk");
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 3)
     void uninstallingLeavesNoThread() throws IOException {
         assertThat(KARAF.jcmd("Thread.print")).contains("QpidJMS", "ngrid-amqp");
 
-        KARAF.run("bundle:uninstall probe example routes.xml; feature:uninstall ngrid-jms ngrid-jakarta-jms");
+        KARAF.run("bundle:uninstall probe jms11 jms20 routes.xml; feature:uninstall ngrid-jms ngrid-jakarta-jms");
 
         eventually()
                 .untilAsserted(() -> assertThat(KARAF.jcmd("Thread.print"))
@@ -273,7 +374,7 @@ class JmsIT {
     /** Takes a minute: Qpid JMS leaves a thread-local codec in each thread that has sent, and the shell keeps idle threads. */
     @Test
     @Tag("full")
-    @Order(Order.DEFAULT + 3)
+    @Order(Order.DEFAULT + 4)
     void uninstallingReleasesTheClassLoaders() throws IOException {
         try {
             eventually().untilAsserted(() -> {

@@ -2,6 +2,7 @@ package io.ngrid.itests.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,36 +11,44 @@ import java.util.List;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
-/** The examples of docs/jms.md. */
-final class JmsPage {
-    private JmsPage() {}
+/** The examples of a page about JMS. */
+enum JmsPage {
+    MANUAL("docs/jms.md"),
+    INTERNALS("docs/internals/jms.md");
+
+    private final String page;
+
+    JmsPage(String page) {
+        this.page = page;
+    }
 
     /** The code blocks in a language. */
-    static List<String> blocks(String language) throws IOException {
+    List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$")
-                .matcher(Files.readString(Path.of("../../docs/jms.md")))
+                .matcher(Files.readString(Path.of("../..", page)))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
     }
 
     /** The shell command that starts with a text. */
-    static String command(String start) throws IOException {
+    String command(String start) throws IOException {
         return commands(start).get(0);
     }
 
-    static List<String> commands(String start) throws IOException {
-        return Files.readAllLines(Path.of("../../docs/jms.md")).stream()
+    List<String> commands(String start) throws IOException {
+        return Files.readAllLines(Path.of("../..", page)).stream()
                 .filter(line -> line.startsWith("karaf@root()> " + start))
                 .map(line -> line.split("> ", 2)[1])
                 .toList();
     }
 
-    /** Builds the bundle {@code example} from all Java blocks. */
-    static Path bundle(Path directory) throws IOException {
+    /** Builds the bundle {@code example} from all Java blocks, with further jars on the class path. */
+    Path bundle(Path directory, List<String> jars) throws IOException {
         Path classes = Files.createDirectory(directory.resolve("example"));
-        List<String> arguments = new ArrayList<>(
-                List.of("-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path")));
+        String classPath =
+                System.getProperty("java.class.path") + File.pathSeparator + String.join(File.pathSeparator, jars);
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString(), "-cp", classPath));
         for (String source : blocks("java")) {
             String name = source.replaceFirst("(?s).*?public class (\\w+).*", "$1");
             arguments.add(
@@ -49,8 +58,8 @@ final class JmsPage {
                 .as("the status of the compiler")
                 .isZero();
         return new TestBundle("example")
-                .header("-classpath", classes.toString())
-                .header("Private-Package", "com.example.billing,com.example.post")
+                .header("-classpath", classes + "," + String.join(",", jars))
+                .header("Private-Package", "com.example.*")
                 .writeTo(directory);
     }
 }
