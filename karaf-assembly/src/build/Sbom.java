@@ -27,9 +27,14 @@ import java.util.zip.ZipInputStream;
  * <p>Arguments: the distribution's directory, the table of inlined libraries, and the version.
  */
 public final class Sbom {
-    private record Artifact(String group, String name, String version) {
+    private record Artifact(String group, String name, String version, String classifier) {
+        Artifact(String group, String name, String version) {
+            this(group, name, version, "");
+        }
+
         String purl() {
-            return "pkg:maven/" + group + "/" + name + (version.isEmpty() ? "" : "@" + version);
+            return "pkg:maven/" + group + "/" + name + (version.isEmpty() ? "" : "@" + version)
+                    + (classifier.isEmpty() ? "" : "?classifier=" + classifier);
         }
     }
 
@@ -164,7 +169,11 @@ public final class Sbom {
         if (location.startsWith("system/") && !location.contains("!")) {
             List<String> path = List.of(location.split("/"));
             int name = path.size() - 3;
-            return new Artifact(String.join(".", path.subList(1, name)), path.get(name), path.get(name + 1));
+            String group = String.join(".", path.subList(1, name));
+            String rest = file.substring((path.get(name) + "-" + path.get(name + 1)).length());
+            // Only NGrid has several jars of one artifact.
+            String classifier = group.equals("io.ngrid") ? rest.replaceAll("^-|\\.jar$", "") : "";
+            return new Artifact(group, path.get(name), path.get(name + 1), classifier);
         }
         if (file.equals("ngrid-demo.jar")) {
             return new Artifact("io.ngrid", "ngrid-demo", release);
