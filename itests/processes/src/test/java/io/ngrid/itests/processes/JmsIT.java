@@ -288,6 +288,37 @@ class JmsIT {
     }
 
     @Test
+    void aPolicyFileAppliesToNewQueuesAndByACommandToExistingOnes() throws IOException {
+        String file = "etc/io.ngrid.policy-parcels.cfg";
+        send("karaf", "karaf", "parcels/old");
+        KARAF.write(file, "pattern = parcels/*\nmax.deliveries = 7\n");
+        KARAF.awaitOutput("ngrid:policy-list", "parcels/* max.deliveries=7");
+        KARAF.write("etc/io.ngrid.policy-mistyped.cfg", "pattern = parcels.>\n");
+        KARAF.awaitOutput("ngrid:findings", "policy-mistyped.cfg");
+
+        // The first client after a start of the server must already find the policy.
+        KARAF.run("bundle:restart io.ngrid.amqp");
+        awaitPort();
+        send("karaf", "karaf", "parcels/new");
+
+        assertThat(KARAF.run("ngrid:queue-info parcels/new")).contains("parcels/*");
+        assertThat(KARAF.run("ngrid:policy-apply --dry-run"))
+                .contains("parcels_x2F_old", "max.deliveries from '20' to '7'", "nothing was changed")
+                .doesNotContain("parcels_x2F_new");
+        assertThat(KARAF.run("ngrid:queue-info parcels/old")).doesNotContain("parcels/*");
+        KARAF.run("ngrid:policy-apply --force");
+        assertThat(KARAF.run("ngrid:queue-info parcels/old")).contains("parcels/*");
+
+        Files.delete(KARAF.file("etc/io.ngrid.policy-mistyped.cfg"));
+        KARAF.write(file, "pattern = parcels/*\nmax.deliveries = many\n");
+        KARAF.awaitOutput("ngrid:findings", "many");
+        assertThat(KARAF.run("ngrid:policy-list")).contains("max.deliveries=7");
+        Files.delete(KARAF.file(file));
+        eventually().until(() -> !KARAF.run("ngrid:findings").contains("io.ngrid.policy"));
+        KARAF.run("ngrid:queue-delete --force parcels/old; ngrid:queue-delete --force parcels/new");
+    }
+
+    @Test
     void anInvalidFileIsReportedAndTheServerKeepsRunning() throws IOException {
         try (JMSContext jms = connect("karaf", "karaf")) {
             jms.start();
