@@ -1,7 +1,9 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.view.ClusterEvent;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
@@ -38,6 +40,10 @@ public final class EventListCommand extends TableCommand {
 
     /** The target of an element operation is QUEUE#SEQUENCE. */
     private boolean matches(ClusterEvent event) {
-        return target == null || event.target().equals(target) || event.target().startsWith(target + "#");
+        // The target may also be a path, which is not escaped.
+        return target == null
+                || Stream.of(target, Escapes.ofInput(target))
+                        .anyMatch(name ->
+                                event.target().equals(name) || event.target().startsWith(name + "#"));
     }
 }

@@ -46,7 +46,11 @@ public final class PolicyApplyCommand extends ConfirmedCommand {
                 preview.stream().filter(change -> !change.skipped()).toList();
         long expiring = changes.stream().mapToLong(Change::expiring).sum();
         if (changes.isEmpty() || dryRun) {
-            out.print(preview.isEmpty() ? "nothing to change" : "nothing was changed");
+            out.print(
+                    preview.isEmpty()
+                            ? "nothing to change: each queue that matches " + queues
+                                    + " already follows its policy, matches none in ngrid:policy-list, or is declared"
+                            : "nothing was changed");
         } else {
             confirm(
                     "Change " + Units.count(changes.size(), "queue")

@@ -10,6 +10,7 @@ import io.ngrid.spi.gateway.GatewayHealth.Warning;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.settings.SettingException;
 import java.util.Dictionary;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
@@ -54,7 +54,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
 
     private final BundleContext context;
     private final UndeliveredEdits edits = new UndeliveredEdits();
-    private final ConfiguredGateway gateway = new ConfiguredGateway(this::warnings, edits);
+    private final ConfiguredGateway gateway = new ConfiguredGateway(this::loginWarnings, edits);
     private final PolicyFiles policies;
     private final ServiceRegistration<ClientGateway> shown;
     private @Nullable NGridNode node;
@@ -72,7 +72,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     @Activate
     public AmqpComponent(BundleContext context, @Reference ConfigurationAdmin admin) {
         this.context = context;
-        policies = new PolicyFiles(admin);
+        policies = new PolicyFiles(admin, new RefusedFiles(context));
         shown = context.registerService(ClientGateway.class, gateway, null);
     }
 
@@ -186,11 +186,6 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
         return server;
     }
 
-    private List<Warning> warnings() {
-        return Stream.concat(policies.warnings().stream(), loginWarnings().stream())
-                .toList();
-    }
-
     /** The warnings end when the JMS bundles stop. */
     private List<Warning> loginWarnings() {
         Running current = running;
@@ -213,6 +208,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     synchronized void deactivate() {
         deactivated = true;
         edits.close();
+        policies.close();
         stop();
         shown.unregister();
     }

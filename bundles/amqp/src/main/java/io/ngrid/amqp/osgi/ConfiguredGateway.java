@@ -19,12 +19,12 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
     private volatile Optional<AmqpConfig> config = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
 
-    private final Supplier<List<Warning>> warnings;
+    private final Supplier<List<Warning>> loginWarnings;
     private final UndeliveredEdits edits;
 
-    ConfiguredGateway(Supplier<List<Warning>> warnings, UndeliveredEdits edits) {
+    ConfiguredGateway(Supplier<List<Warning>> loginWarnings, UndeliveredEdits edits) {
         this.edits = edits;
-        this.warnings = warnings;
+        this.loginWarnings = loginWarnings;
     }
 
     void show(@Nullable AmqpServer running, @Nullable AmqpConfig applied, @Nullable String problem) {
@@ -66,7 +66,7 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
     public Report health() {
         Report report = server.orElse(null) instanceof GatewayHealth source ? source.health() : Report.NONE;
         return new Report(
-                Stream.concat(report.warnings().stream(), warnings.get().stream())
+                Stream.concat(report.warnings().stream(), loginWarnings.get().stream())
                         .toList(),
                 report.certificateExpiryMillis(),
                 report.missedMessages());

@@ -1,21 +1,17 @@
 package io.ngrid.amqp.osgi;
 
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.api.Printable;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.settings.ConfigFile;
-import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.RefusedFiles;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Dictionary;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
@@ -26,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The files {@code io.ngrid.policy-*.cfg}. It lists them instead of waiting for their delivery, so that a server never creates a queue before
- * it knows all of them. Only {@link #warnings} is thread-safe.
+ * it knows all of them. Not thread-safe.
  */
 final class PolicyFiles {
     /** It includes near misses such as {@code io.ngrid.policies}, which would otherwise be ignored. */
@@ -35,67 +31,71 @@ final class PolicyFiles {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyFiles.class);
 
     private final ConfigurationAdmin admin;
+    private final RefusedFiles refused;
 
-    /** By PID. */
-    private Map<String, Policy> applied = Map.of();
+    // By PID.
+    private final Map<String, Policy> lastValid = new HashMap<>();
+    private Map<String, String> refusals = Map.of();
 
-    private volatile List<Warning> warnings = List.of();
-
-    PolicyFiles(ConfigurationAdmin admin) {
+    PolicyFiles(ConfigurationAdmin admin, RefusedFiles refused) {
         this.admin = admin;
-    }
-
-    List<Warning> warnings() {
-        return warnings;
+        this.refused = refused;
     }
 
     /**
-     * Reads all files again. An invalid one keeps its previous policy.
+     * Reads all files again. An invalid one keeps its previous policy. Of two with one pattern, the first by name applies, so that a restart
+     * changes nothing.
      *
      * @param target the service for which Karaf replaces variables
      */
     Policies read(ServiceReference<?> target) {
         Map<String, ConfigFile> files = list(target);
-        Map<String, Policy> next = new LinkedHashMap<>();
-        List<Warning> refused = new ArrayList<>();
+        lastValid.keySet().retainAll(files.keySet());
+        Map<String, String> problems = new HashMap<>();
+        Map<String, String> sourceByPattern = new HashMap<>();
         Policies all = Policies.NONE;
-        // The files that are in effect come first, so that a copy of one is refused instead of replacing it.
-        for (String pid : files.keySet().stream()
-                .sorted(Comparator.comparing(each -> !applied.containsKey(each)))
-                .toList()) {
-            ConfigFile file = Objects.requireNonNull(files.get(pid));
-            Policy policy;
+        for (Map.Entry<String, ConfigFile> entry : files.entrySet()) {
+            String pid = entry.getKey();
+            String source = entry.getValue().source();
             try {
-                policy = Policy.read(file);
-                all = all.with(policy);
+                lastValid.put(pid, Policy.read(entry.getValue()));
             } catch (ConfigurationException e) {
-                Policy previous = applied.get(pid);
-                policy = previous == null
-                                || next.values().stream()
-                                        .anyMatch(other -> other.pattern().equals(previous.pattern()))
-                        ? null
-                        : previous;
-                all = policy == null ? all : all.with(policy);
-                refused.add(refusal(file, e, policy));
+                problems.put(
+                        pid,
+                        e.getMessage()
+                                + (lastValid.containsKey(pid)
+                                        ? "; its previous policy remains in effect"
+                                        : "; the file is ignored"));
             }
-            if (policy != null) {
-                next.put(pid, policy);
+            Policy policy = lastValid.get(pid);
+            String rival = policy == null ? null : sourceByPattern.putIfAbsent(policy.pattern(), source);
+            if (rival != null) {
+                problems.putIfAbsent(
+                        pid,
+                        source + ": " + rival
+                                + " has the same pattern, and applies instead; remove one file, or change its pattern");
+            } else if (policy != null) {
+                all = all.with(policy);
             }
         }
-        refused.stream()
-                .filter(warning -> !warnings.contains(warning))
-                .forEach(warning -> LOG.error("{}", warning.summary()));
-        applied = next;
-        warnings = List.copyOf(refused);
+        report(problems);
         return all;
     }
 
-    private static Warning refusal(ConfigFile file, ConfigurationException cause, @Nullable Policy kept) {
-        return new Warning(
-                "file-refused",
-                file.source() + ": " + SettingException.withoutSource(cause)
-                        + (kept == null ? "; the file is ignored" : "; its previous policy remains in effect"),
-                "Correct the file. Then run ngrid:policy-apply for the queues that clients have created meanwhile.");
+    /** Withdraws the reports of refused files. */
+    void close() {
+        report(Map.of());
+    }
+
+    private void report(Map<String, String> problems) {
+        refusals.keySet().stream().filter(pid -> !problems.containsKey(pid)).forEach(refused::accept);
+        problems.forEach((pid, reason) -> {
+            if (!reason.equals(refusals.get(pid))) {
+                LOG.error("{}", Printable.message(reason));
+                refused.refuse(pid, reason);
+            }
+        });
+        refusals = problems;
     }
 
     private Map<String, ConfigFile> list(ServiceReference<?> target) {

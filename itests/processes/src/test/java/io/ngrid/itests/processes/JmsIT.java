@@ -295,6 +295,8 @@ class JmsIT {
         KARAF.awaitOutput("ngrid:policy-list", "parcels/* max.deliveries=7");
         KARAF.write("etc/io.ngrid.policy-mistyped.cfg", "pattern = parcels.>\n");
         KARAF.awaitOutput("ngrid:findings", "policy-mistyped.cfg");
+        KARAF.write("etc/io.ngrid.policy-second.cfg", "pattern = parcels/*\nmax.deliveries = 2\n");
+        KARAF.awaitOutput("ngrid:status", "policy-parcels.cfg has the same pattern");
 
         // The first client after a start of the server must already find the policy.
         KARAF.run("bundle:restart io.ngrid.amqp");
@@ -309,7 +311,10 @@ class JmsIT {
         KARAF.run("ngrid:policy-apply --force");
         assertThat(KARAF.run("ngrid:queue-info parcels/old")).contains("parcels/*");
 
+        assertThat(KARAF.run("ngrid:event-list --target parcels/old")).contains("queue-set");
+
         Files.delete(KARAF.file("etc/io.ngrid.policy-mistyped.cfg"));
+        Files.delete(KARAF.file("etc/io.ngrid.policy-second.cfg"));
         KARAF.write(file, "pattern = parcels/*\nmax.deliveries = many\n");
         KARAF.awaitOutput("ngrid:findings", "many");
         assertThat(KARAF.run("ngrid:policy-list")).contains("max.deliveries=7");
