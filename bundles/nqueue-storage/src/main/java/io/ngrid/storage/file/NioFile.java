@@ -16,9 +16,22 @@ import org.jspecify.annotations.Nullable;
  * An open file of a {@link NioDisk}. All descriptors are acquired up front, so later operations cannot run out of them.
  */
 final class NioFile implements DiskFile {
+    /** It has no stack trace, which would keep the class loader of its first caller after an update. */
+    private static final class UnknownFsync extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnknownFsync() {
+            super("its result is unknown, because the heap was full");
+        }
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
+        }
+    }
+
     @SuppressWarnings("StaticAssignmentOfThrowable") // it is needed when nothing can be allocated
-    private static final IOException UNKNOWN_FSYNC =
-            new IOException("its result is unknown, because the heap was full");
+    private static final IOException UNKNOWN_FSYNC = new UnknownFsync();
 
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
 
