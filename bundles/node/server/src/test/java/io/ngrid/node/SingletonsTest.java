@@ -18,6 +18,7 @@ import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -125,6 +126,42 @@ class SingletonsTest {
             second.close();
             assertThat(failing.starts.take().isHeld()).isTrue();
         }
+    }
+
+    @Test
+    void anInstanceThatHasFailedLetsAHealthyOneGoFirst() throws Exception {
+        try (TestCluster cluster = cluster(1)) {
+            NGridNode node = cluster.node(1);
+            Instance failing = new Instance("failing");
+            failing.onStart = () -> {
+                throw new IllegalStateException("cannot start");
+            };
+            node.singleton("job", LONG, failing);
+            failing.starts.take();
+            SingletonRegistration holder = null;
+            // Each handover is a race that either waiting instance could win.
+            for (int i = 0; i < 4; i++) {
+                Instance healthy = new Instance("healthy");
+                SingletonRegistration next = node.singleton("job", LONG, healthy);
+                if (holder != null) {
+                    await().atMost(Timeouts.HANG).until(() -> waitingInstances() == 2);
+                    events.clear();
+                    holder.close();
+                }
+                healthy.starts.take();
+                if (holder != null) {
+                    assertThat(events).containsExactly("stop healthy", "start healthy");
+                }
+                holder = next;
+            }
+        }
+    }
+
+    private static long waitingInstances() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().endsWith("singleton-job"))
+                .filter(thread -> Arrays.toString(thread.getValue()).contains("LockWaiters.await"))
+                .count();
     }
 
     @Test

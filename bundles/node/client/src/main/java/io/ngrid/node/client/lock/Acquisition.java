@@ -39,6 +39,8 @@ final class Acquisition {
     /** Whether the cluster may have granted the lock without the caller receiving it. */
     private boolean uncertain;
 
+    private long yieldNanos;
+
     /** The time that the last request was sent, on the lease clock. */
     private long sentAt;
 
@@ -53,6 +55,12 @@ final class Acquisition {
         this.action = new LockAction.Acquire(lock, UUID.randomUUID(), owner, leaseNanos);
         this.cancelled = cancelled;
         this.interruptible = interruptible;
+    }
+
+    /** Makes it wait for this time whenever the lock becomes free, so that other callers get it first. */
+    Acquisition yielding(long nanos) {
+        yieldNanos = nanos;
+        return this;
     }
 
     /** Returns null if the lock has another holder at the end of the wait. */
@@ -89,6 +97,7 @@ final class Acquisition {
             }
             long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
             runtime.waiters.await(action.lock(), remaining, backoff.nextNanos(), deadline, cancelled);
+            TimeUnit.NANOSECONDS.sleep(yieldNanos);
         }
     }
 

@@ -28,6 +28,9 @@ final class SingletonRunner implements SingletonRegistration {
     private static final long MAX_BACKOFF_NANOS = 30 * Waits.SECOND;
     private static final long BLOCKED_NANOS = 5 * Waits.SECOND;
 
+    /** How long an instance whose latest start has failed leaves a free lock to the others. They retry within a second. */
+    private static final long YIELD_NANOS = 3 * Waits.SECOND;
+
     /** How long a closing thread waits for an interrupted call. */
     private static final long INTERRUPTED_NANOS = Waits.SECOND;
 
@@ -104,9 +107,11 @@ final class SingletonRunner implements SingletonRegistration {
         runtime.singletons.add(this);
         setInterruptible(true);
         Backoff backoff = new Backoff(Waits.SECOND, MAX_BACKOFF_NANOS);
+        boolean hasFailed = false;
         while (!isClosed()) {
-            RenewedLock lock = acquire();
-            if (lock != null && serve(lock)) {
+            RenewedLock lock = acquire(hasFailed ? YIELD_NANOS : 0);
+            hasFailed = lock == null ? hasFailed : !serve(lock);
+            if (lock != null && !hasFailed) {
                 backoff.reset();
             }
             // The pause gives other instances the first chance.
@@ -115,10 +120,11 @@ final class SingletonRunner implements SingletonRegistration {
         }
     }
 
-    private @Nullable RenewedLock acquire() {
+    private @Nullable RenewedLock acquire(long yieldNanos) {
         try {
-            RenewedLock lock =
-                    new Acquisition(runtime, name, owner, leaseNanos, this::isClosed, true).run(Waits.FOREVER);
+            RenewedLock lock = new Acquisition(runtime, name, owner, leaseNanos, this::isClosed, true)
+                    .yielding(yieldNanos)
+                    .run(Waits.FOREVER);
             loggedFailure = null;
             return lock;
         } catch (InterruptedException e) {
