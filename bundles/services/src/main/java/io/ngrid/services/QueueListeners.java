@@ -52,6 +52,9 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         private volatile String source = "";
         private boolean removed;
 
+        /** Starts the consumer of a listener whose queue does not exist yet. Changed only under this object's lock. */
+        private volatile @Nullable Supplier<QueueConsumer> pending;
+
         Running(QueueListener<Object> listener, GridServices grid) {
             this.listener = listener;
             this.properties = grid.newReport();
@@ -140,7 +143,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             }
         } catch (ConfigurationException e) {
             String problem = e.getMessage()
-                    + (running.consumer == null
+                    + (running.settings == null
                             ? "; the listener gets no elements"
                             : "; its previous settings remain in effect");
             LOG.error(problem);
@@ -150,11 +153,14 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         }
     }
 
-    /** A listener may wait for a queue that is created later, so only one that is mistaken for a topic is reported. */
+    /** Starts a listener whose queue has appeared, and reports one that still waits. */
     private void checkQueue(Running running) {
+        boolean waits = !startIfDeclared(running);
         synchronized (running.queue) {
             ListenerSettings settings = running.settings;
             String name = settings == null ? null : settings.queue();
+            boolean isTopic =
+                    name != null && !grid.queues().exists(name) && grid.topics().exists(name);
             if (settings != null && all.contains(running)) {
                 ListenerSettings.Topic topic = settings.topic();
                 grid.problems()
@@ -163,11 +169,12 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                                 running,
                                 topic == null
                                         ? new SetupProblems.Listener(
-                                                "queue", Objects.requireNonNull(name), running.source)
-                                        : new SetupProblems.Listener("topic", topic.name(), running.source));
+                                                "queue",
+                                                Objects.requireNonNull(name),
+                                                running.source,
+                                                waits && !isTopic)
+                                        : new SetupProblems.Listener("topic", topic.name(), running.source, false));
             }
-            boolean isTopic =
-                    name != null && !grid.queues().exists(name) && grid.topics().exists(name);
             running.queue.set(
                     isTopic
                             ? running.source + ": " + name + " is a topic, and there is no queue of that name; replace "
@@ -176,17 +183,36 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         }
     }
 
+    /** Returns false if the listener still waits for its queue. */
+    private boolean startIfDeclared(Running running) {
+        if (running.pending == null) {
+            return true; // without the lock, which a topic's consumer may hold for longer
+        }
+        synchronized (running) {
+            ListenerSettings settings = running.settings;
+            Supplier<QueueConsumer> start = running.pending;
+            if (start != null && settings != null && grid.queues().exists(Objects.requireNonNull(settings.queue()))) {
+                running.pending = null;
+                running.consumer = start.get();
+            }
+            return running.pending == null;
+        }
+    }
+
     private void consume(Running running, ListenerSettings settings, ClientBundle client) {
         String queue = Objects.requireNonNull(settings.queue());
-        if (replace(
-                running, settings, () -> grid.queue(queue, client).consume(settings.consumer(), running.listener))) {
-            LOG.info(
-                    "queue={} listener={} bundle=\"{}\" concurrency={}",
-                    queue,
-                    running.listener.getClass().getName(),
-                    client.bundle(),
-                    settings.consumer().concurrency());
-        }
+        var unused = replace(running, settings, () -> {
+            running.pending = () -> {
+                LOG.info(
+                        "queue={} listener={} bundle=\"{}\" concurrency={}",
+                        queue,
+                        running.listener.getClass().getName(),
+                        client.bundle(),
+                        settings.consumer().concurrency());
+                return grid.queue(queue, client).consume(settings.consumer(), running.listener);
+            };
+            return null;
+        });
     }
 
     /** Keeps a subscription, and its elements, if only the consumer settings have changed. Returns false otherwise. */
@@ -208,7 +234,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
      * Replaces the consumer. Returns false if the service has been removed. No lock is held while a consumer closes,
      * because the listener that it waits for may modify or unregister its own service.
      */
-    private static boolean replace(Running running, ListenerSettings settings, Supplier<QueueConsumer> start) {
+    private static boolean replace(
+            Running running, ListenerSettings settings, Supplier<@Nullable QueueConsumer> start) {
         while (true) {
             QueueConsumer previous = running.consumer;
             if (previous != null) {
@@ -219,6 +246,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     return false;
                 }
                 if (running.consumer == previous) {
+                    running.pending = null;
                     running.consumer = start.get();
                     running.settings = settings;
                     return true;
@@ -231,6 +259,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         QueueConsumer consumer;
         synchronized (running) {
             running.removed = true;
+            running.pending = null;
             consumer = running.consumer;
         }
         if (consumer != null) {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds missing codecs, and files that have no effect, whenever the node writes its report. Each check starts from the current state,
+ * Finds missing codecs and queues, and files that have no effect, whenever the node writes its report. Each check starts from the current state,
  * so a problem ends with its cause. Thread-safe.
  */
 final class SetupProblems {
@@ -25,8 +25,12 @@ final class SetupProblems {
 
     private static final Logger LOG = LoggerFactory.getLogger(SetupProblems.class);
 
-    /** A listener service, and the queue or topic that it names. */
-    record Listener(String subject, String name, String source) {}
+    /**
+     * A listener service, and the queue or topic that it names.
+     *
+     * @param waits whether it has not started, because neither a queue nor a topic has that name
+     */
+    record Listener(String subject, String name, String source, boolean waits) {}
 
     private record Key(Kind kind, String subject, String name) {}
 
@@ -36,6 +40,7 @@ final class SetupProblems {
     private final CodecRegistry codecs;
     private final Map<Object, Listener> listeners = new ConcurrentHashMap<>();
     private volatile List<ContainerProblem> ignoredFiles = List.of();
+    private volatile List<ContainerProblem> injections = List.of();
     private Map<Key, Seen> seen = Map.of();
     private @Nullable Long firstCheckNanos;
 
@@ -53,6 +58,10 @@ final class SetupProblems {
         ignoredFiles = files;
     }
 
+    void setInjections(List<ContainerProblem> problems) {
+        injections = problems;
+    }
+
     /**
      * Returns the problems that have lasted for the grace period, and logs the new ones. For a misspelt codec, that period applies only
      * at start-up, so that an operator sees the error right after making it.
@@ -66,6 +75,8 @@ final class SetupProblems {
         objects.forEach(kind -> checkCodecs(kind, found));
         objects.forEach(kind -> kind.all().forEach(object -> checkFile(object, found)));
         found.addAll(ignoredFiles);
+        found.addAll(injections);
+        listeners.values().forEach(listener -> checkQueue(listener, found));
         Map<Key, Seen> current = new HashMap<>();
         List<ContainerProblem> lasting = new ArrayList<>();
         for (ContainerProblem problem : found) {
@@ -84,6 +95,21 @@ final class SetupProblems {
         }
         seen = current;
         return lasting;
+    }
+
+    private static void checkQueue(Listener listener, List<ContainerProblem> found) {
+        if (listener.waits()
+                && found.stream()
+                        .noneMatch(other -> other.kind() == Kind.QUEUE_MISSING
+                                && other.name().equals(listener.name()))) {
+            // Without a subject, because there is no such queue to show.
+            found.add(new ContainerProblem(
+                    Kind.QUEUE_MISSING,
+                    "",
+                    listener.name(),
+                    "listener " + listener.source() + " waits for queue " + listener.name()
+                            + ", which does not exist"));
+        }
     }
 
     private static void checkFile(GridObject<?> object, List<ContainerProblem> found) {

@@ -166,7 +166,7 @@ class SetupProblemsTest {
                 .allMatch(object -> object.known() != null));
         assertThat(problems.check(now)).map(ContainerProblem::name).containsExactly("o", "t", "m");
 
-        problems.listeners().put(worker, new SetupProblems.Listener("queue", "o", "test"));
+        problems.listeners().put(worker, new SetupProblems.Listener("queue", "o", "test", false));
         assertThat(problems.check(now)).as("when a worker starts").hasSize(3);
     }
 

@@ -19,6 +19,10 @@ public record ContainerProblem(Kind kind, String subject, String name, String de
         /** A file has other settings than the cluster. */
         FILE_DIFFERS,
         /** A file is not read because of its name. */
-        FILE_IGNORED
+        FILE_IGNORED,
+        /** A worker waits for a queue that does not exist. */
+        QUEUE_MISSING,
+        /** A component expects a queue in a field or constructor parameter. */
+        QUEUE_NOT_INJECTED
     }
 }

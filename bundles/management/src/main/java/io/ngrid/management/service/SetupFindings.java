@@ -52,6 +52,18 @@ final class SetupFindings {
                         node,
                         problem,
                         "The settings of the cluster apply. Make the file match them, or change them in the cluster.");
+            case QUEUE_MISSING ->
+                warning(
+                        "no-queue",
+                        node,
+                        problem,
+                        "Declare the queue in etc/io.ngrid.queue-<label>.cfg, or correct the worker's property ngrid.queue.");
+            case QUEUE_NOT_INJECTED ->
+                warning(
+                        "queue-not-injected",
+                        node,
+                        problem,
+                        "Change the component, and build its bundle again. A queue is a Collection, so bnd takes such a reference for a list of services.");
             case FILE_IGNORED ->
                 warning(
                         "file-ignored",

@@ -18,6 +18,10 @@ public record SetupProblem(Kind kind, String subject, String name, String detail
         /** A file has other settings than the cluster, whose settings apply. */
         FILE_DIFFERS,
         /** The name of a file resembles that of a queue, topic or map file, but it is not read as one. */
-        FILE_IGNORED
+        FILE_IGNORED,
+        /** A worker waits for a queue that does not exist. */
+        QUEUE_MISSING,
+        /** A component expects a queue in a field or constructor parameter, which Declarative Services takes for a list of services. */
+        QUEUE_NOT_INJECTED
     }
 }
