@@ -224,7 +224,10 @@ class EtcFilesTest {
             }
             Object owner = key.startsWith("tls.") ? ((NGridConfig) settings).tls() : settings;
             String name = camelCase(key.replaceFirst("^tls\\.", ""));
-            return String.valueOf(component(owner, name.equals("order") ? "strict" : name));
+            return String.valueOf(component(
+                    owner,
+                    Map.of("order", "strict", "expiryPolicy", "deadLetterExpired")
+                            .getOrDefault(name, name)));
         } catch (ConfigurationException e) {
             return e.getMessage();
         }
