@@ -33,7 +33,13 @@ class MoveBacklogIT {
                     "orders");
 
             try (Program program = new Program("move", command, environment)) {
-                assertThat(program.awaitSuccess()).hasSize(2).first().asString().startsWith("orders: moved 1 ");
+                assertThat(program.awaitSuccess())
+                        .filteredOn(line -> !line.endsWith("/s)")) // a slow run also prints its progress
+                        .hasSize(2)
+                        .first()
+                        .asString()
+                        .startsWith("orders: moved 1 ")
+                        .endsWith("done");
             }
             try (JMSContext ngrid =
                     new NGridConnectionFactory(nodes, Endpoints.USER, Endpoints.PASSWORD).createContext()) {
