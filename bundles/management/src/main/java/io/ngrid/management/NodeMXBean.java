@@ -229,6 +229,19 @@ public interface NodeMXBean {
             + " upgrade.settle. No node can be downgraded afterwards.")
     String upgrade();
 
+    @Description(
+            "Steps of this node's latest 'installRelease', each with its time. The last one starts with OK or FAILED.")
+    List<String> getInstallationProgress();
+
+    @Description(
+            "Warning: restarts this node. Starts to upgrade or downgrade it to the release in a KAR, and returns immediately."
+                    + " InstallationProgress shows the result; this MBean is absent during the restart.")
+    String installRelease(
+            @Description("Path of the KAR on the node's machine.") String file,
+            @Description(
+                            "Empty, or 'force=true' if the cluster cannot spare this node, or 'timeout=10m', separated by semicolons.")
+                    String options);
+
     @Description("Promotes a learner that has caught up to a voter, replacing the node's lost storage if it had one.")
     String promote(@Description("ID of the learner.") String nodeId);
 

@@ -135,6 +135,16 @@ record ArchitectureRules(String base) {
                         .as("reside in another module than " + String.join(", ", allowed)));
     }
 
+    /** The installer runs while NGrid's bundles are replaced, so it imports none of their packages. */
+    ArchRule independentInstaller() {
+        return noClasses()
+                .that()
+                .resideInAPackage(within("management.installer"))
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage(base + "..").and(not(resideInAPackage(within("management.installer")))));
+    }
+
     /** A core depends only on the JDK, the API, the SPI and SLF4J. */
     ArchRule coreVisibility(String core) {
         return classes()

@@ -69,6 +69,11 @@ class ArchitectureRulesTest {
 
     /** A module that is missing from the table would not be checked. */
     @Test
+    void installerNeedsNoOtherPackage() {
+        RULES.independentInstaller().check(BUNDLES);
+    }
+
+    @Test
     void everyClassBelongsToAModule() {
         assertThat(BUNDLES)
                 .map(JavaClass::getPackageName)

@@ -35,6 +35,8 @@ final class ManagementOperations {
             "Topic.subscribe s filter=a=b",
             "POST topic/subscribe topic=t name=s filter=a=b",
             "queue-create --topic t q",
+            "release-install DIR/export",
+            "Node.installRelease DIR/export ",
             "force-recover",
             "force-recover --yes-lose-what-only-missing-nodes-have",
             "Node.forceRecover ");

@@ -8,6 +8,7 @@ import io.ngrid.spi.view.Selection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -121,6 +122,26 @@ final class NodeBean extends NodeAttributes implements NotificationEmitter {
     @Override
     public String upgrade() {
         return operation(() -> cluster().upgrade(false));
+    }
+
+    @Override
+    public List<String> getInstallationProgress() {
+        return operation(() -> cluster().installationProgress());
+    }
+
+    @Override
+    public String installRelease(String file, String options) {
+        return operation(() -> {
+            Map<String, String> given = Arguments.options(options);
+            String force = given.remove("force");
+            String timeout = given.remove("timeout");
+            if (!given.isEmpty() || (force != null && !force.matches("true|false"))) {
+                throw new IllegalArgumentException(
+                        "nothing was installed: the options are force=true and timeout=DURATION");
+            }
+            cluster().installRelease(Path.of(file.strip()), "true".equals(force), timeout);
+            return "started; the attribute InstallationProgress shows the steps and the result";
+        });
     }
 
     @Override

@@ -12,11 +12,13 @@ import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Audits the cluster operations of {@link NodeView}. */
-record ClusterService(NodeView view, Audit audit) implements ClusterOperations {
+record ClusterService(NodeView view, Audit audit, Installations installations) implements ClusterOperations {
     private static final String CLUSTER = "cluster";
 
     @Override
@@ -51,6 +53,20 @@ record ClusterService(NodeView view, Audit audit) implements ClusterOperations {
     @Override
     public String upgrade(boolean withoutAbsent) {
         return audit.run("upgrade", CLUSTER, () -> view.upgrade(withoutAbsent));
+    }
+
+    @Override
+    public Path installRelease(Path kar, boolean force, @Nullable String timeout) {
+        return audit.run(
+                Installations.ACTION,
+                view.status().node().value(),
+                () -> installations.start(kar, force, timeout, audit.actor()),
+                progress -> "started with " + kar + (force ? ", forced" : ""));
+    }
+
+    @Override
+    public List<String> installationProgress() {
+        return installations.progress();
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
 
 /** Implements {@link Management} on a running node. */
 public final class ManagementService implements Management, AutoCloseable {
@@ -35,6 +36,7 @@ public final class ManagementService implements Management, AutoCloseable {
     private final Json json = new JacksonJson();
     private final TaskTimer sampler;
     private final Searches searches;
+    final Installations installations;
 
     /** Starts the service outside Karaf. */
     public ManagementService(NodeView view, Supplier<List<String>> refusedFiles) {
@@ -47,9 +49,10 @@ public final class ManagementService implements Management, AutoCloseable {
      * @param refusedFiles the configuration files that other bundles have rejected; must not block
      * @param etc Karaf's configuration directory, if there is one
      */
-    ManagementService(NodeView view, Supplier<List<String>> refusedFiles, @Nullable Path etc) {
+    ManagementService(NodeView view, Supplier<List<String>> refusedFiles, @Nullable BundleContext karaf) {
         this.view = view;
-        DuplicateKeys duplicates = new DuplicateKeys(etc);
+        installations = new Installations(view, karaf);
+        DuplicateKeys duplicates = new DuplicateKeys(karaf == null ? null : Path.of(karaf.getProperty("karaf.etc")));
         monitoring = new NodeMonitoring(view, refusedFiles, duplicates, gateways, Clock.systemUTC());
         String node = view.status().node().value();
         view.completeConsumers(measured -> RemoteConsumers.complete(node, measured, gateways.all()));
@@ -87,7 +90,7 @@ public final class ManagementService implements Management, AutoCloseable {
 
     @Override
     public ClusterOperations cluster(Actor actor) {
-        return new ClusterService(view, new Audit(view::audit, actor));
+        return new ClusterService(view, new Audit(view::audit, actor), installations);
     }
 
     @Override

@@ -1,13 +1,16 @@
 package io.ngrid.management.service;
 
 import io.ngrid.api.ClientGateway;
+import io.ngrid.management.installer.Plan;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.view.NodeView;
-import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
@@ -28,12 +31,16 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class ManagementServiceComponent {
     private final ManagementService service;
     private final ServiceRegistration<Management> registration;
+    private final ServiceRegistration<?> receiver;
 
     /** Starts and registers the service. */
     @Activate
     public ManagementServiceComponent(@Reference NodeView view, BundleContext context) {
-        String etc = context.getProperty("karaf.etc");
-        service = new ManagementService(view, () -> RefusedFiles.reasons(context), etc == null ? null : Path.of(etc));
+        boolean karaf = context.getProperty("karaf.etc") != null;
+        service = new ManagementService(view, () -> RefusedFiles.reasons(context), karaf ? context : null);
+        Consumer<Map<String, String>> finished = service.installations::finished;
+        receiver = context.registerService(
+                Consumer.class, finished, FrameworkUtil.asDictionary(Map.of(Plan.RECEIVER, true)));
         registration = context.registerService(Management.class, service, null);
     }
 
@@ -52,6 +59,7 @@ public final class ManagementServiceComponent {
     @Deactivate
     public void deactivate() {
         registration.unregister();
+        receiver.unregister();
         service.close();
     }
 }

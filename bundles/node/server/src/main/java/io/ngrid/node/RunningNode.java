@@ -114,6 +114,16 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public long beginInstallation(String version) {
+        return parts.locks.acquireUnrenewed(LockView.INSTALLATION, "installation of " + version);
+    }
+
+    @Override
+    public void endInstallation(long token) {
+        parts.locks.release(LockView.INSTALLATION, token);
+    }
+
+    @Override
     public List<String> refusedFiles() {
         String reason = parts.engine.refusedCredentials();
         return reason.isEmpty() ? List.of() : List.of(reason);

@@ -160,6 +160,24 @@ class FeatureLevelTest {
     }
 
     @Test
+    void levelStaysWhileAnInstallationHoldsItsLockAcrossARestart() {
+        start(1, NEW - 1, Duration.ofHours(1), 1);
+        offerOn(1, "one");
+        long token = node(1).beginInstallation("next");
+        assertThat(node(1).beginInstallation("other")).isZero();
+
+        cluster.stop(1);
+        start(1, NEW, Duration.ZERO, 1);
+        offerOn(1, "two");
+
+        assertThatThrownBy(() -> node(1).upgrade(true))
+                .hasMessageContaining("stays at feature level " + (NEW - 1) + ": node-1 is installing a release");
+        await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> level(1) == NEW - 1);
+        node(1).endInstallation(token);
+        await().atMost(TIMEOUT).until(() -> level(1) == NEW);
+    }
+
+    @Test
     void searchWorksAtLevelNineButItsActionsDoNot() {
         start(1, FeatureLevel.DIAGNOSIS - 1, Duration.ofHours(1), 1);
         offerOn(1, "one");

@@ -4,8 +4,10 @@ import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Operations on the node and the cluster. Those that return a string describe their result. See {@link io.ngrid.spi.view.NodeView} for details. */
 public interface ClusterOperations {
@@ -21,6 +23,18 @@ public interface ClusterOperations {
     String setQuorum(String quorum);
     /** Raises the feature level. */
     String upgrade(boolean withoutAbsent);
+    /**
+     * Starts to install a release on this node, and returns before the node restarts.
+     *
+     * @param force whether to continue if the cluster cannot spare this node
+     * @param timeout the time that the release has to start, and between signs of catching up, such as {@code 10m}; null for the default
+     * @return the file that receives the lines of {@link #installationProgress}
+     */
+    Path installRelease(Path kar, boolean force, @Nullable String timeout);
+
+    /** The steps of this node's latest installation, each with its time. The text of the last one starts with OK: or FAILED:. */
+    List<String> installationProgress();
+
     /** Recovers from quorum loss on this node; a dry run unless {@code confirmed}. */
     String forceRecover(boolean confirmed);
     /** Writes a backup on this node. */

@@ -10,6 +10,9 @@ package io.ngrid.spi.view;
  */
 public record LockView(
         String name, long token, String node, String owner, long leaseMillis, long remainingMillis, boolean broken) {
+    /** The lock that a node holds while it installs a release. */
+    public static final String INSTALLATION = "ngrid.release-install";
+
     /** Describes a lock that is not broken. */
     public LockView(String name, long token, String node, String owner, long leaseMillis, long remainingMillis) {
         this(name, token, node, owner, leaseMillis, remainingMillis, false);

@@ -75,6 +75,29 @@ public interface NodeView {
     String upgrade(boolean withoutAbsent);
 
     /**
+     * Takes the lock {@link LockView#INSTALLATION} for an hour. It outlasts a restart of the node, and the feature level does not rise
+     * while it is held. A raise that has already started is committed when this method returns.
+     *
+     * @param version the release that this node is going to install
+     * @return the token; 0 if the lock is held
+     * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 8
+     * @since 1.6
+     */
+    default long beginInstallation(String version) {
+        throw new UnsupportedOperationException("beginInstallation");
+    }
+
+    /**
+     * Releases the lock of {@link #beginInstallation}, if this token holds it.
+     *
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
+     * @since 1.6
+     */
+    default void endInstallation(long token) {
+        throw new UnsupportedOperationException("endInstallation");
+    }
+
+    /**
      * Files that the running node has refused to reload, such as an expired certificate. Does not block.
      *
      * @return the reason for each

@@ -97,6 +97,7 @@ class ContainerIT {
         client.awaitShell("ngrid:check", "OK   leader ngrid-2", "3 of 3 voters heard");
         client.awaitShell("ngrid:queue-list; ngrid:map-list", "orders", "eu.prices");
         assertThat(client.shell("ngrid:queue-offer orders kept")).contains("offered");
+        assertThat(client.shell("ngrid:release-install --force next.kar")).contains("ngrid-run would revert");
         await().atMost(LONG).until(() -> client.probe("readinessProbe") == 200);
         await().atMost(LONG)
                 .until(() -> Loopback.get(client.ports[3], "/ngrid-metrics/metrics")

@@ -5,19 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.KarafInstance;
+import io.ngrid.demo.NodeProbe;
 import io.ngrid.testkit.Ports;
+import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -109,6 +120,13 @@ class DistributionIT {
     @Test
     void httpSurvivesATakenPortAnUpgradeAndAMissingNode() throws Exception {
         karaf = karafs.unpacked();
+        int amqpPort = Ports.free(1)[0];
+        Files.write(
+                karaf.base().resolve("etc/io.ngrid.amqp.cfg"),
+                Kar.built()
+                        .artifact("mvn:io.ngrid/ngrid-features/" + Kar.built().version() + "/cfg/amqp"));
+        karaf.edit("io.ngrid.amqp.cfg", Map.of("port", "" + amqpPort));
+        karaf.bootFeature("ngrid-jms, ngrid-jakarta-jms");
         try (ServerSocket taken = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
             karaf.enableHttp(taken.getLocalPort());
             karaf.start();
@@ -125,16 +143,22 @@ class DistributionIT {
                         .hasValue("ngrid/"));
         assertThat(Loopback.get(karaf.httpPort(), "/other").statusCode()).isEqualTo(404);
 
-        Kar next = NextKar.withSameApi(Kar.built(), karafs.directory());
-        assertThat(KarafNodes.shell(
-                        karaf, "kar:install file:" + next.file() + "; feature:install -u ngrid/" + next.version()))
-                .doesNotContain("Error");
+        Kar next = NextKar.withNewApi(Kar.built(), karafs.directory());
+        useEveryBundle(amqpPort);
+        assertThat(KarafNodes.shell(karaf, "ngrid:release-install " + next.file()))
+                .contains("nothing was installed: the cluster cannot spare this node");
+        assertThat(KarafNodes.shell(karaf, "ngrid:release-install --force " + next.file()))
+                .contains("Warning: bin/karaf clean would reinstall", "OK: the node runs " + next.version());
         awaitShell("bundle:list -l", "mvn:io.ngrid/ngrid-console/" + next.version());
         awaitProbe("ready", 200);
         assertThat(KarafNodes.shell(karaf, "bundle:list -l").lines())
                 .filteredOn(line -> line.matches(".*/ngrid-(node|metrics|console)/.*"))
                 .hasSize(3)
                 .allMatch(line -> line.contains("/" + next.version()));
+        useEveryBundle(amqpPort);
+        await().atMost(LONG)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(classesWithOldCopies()).isEmpty());
 
         Files.delete(karaf.base().resolve("etc/io.ngrid.node.cfg"));
         await().atMost(LONG)
@@ -147,6 +171,61 @@ class DistributionIT {
     }
 
     /** The request names an address that the certificate does not, like a probe. */
+    /** JmsIT checks the class loaders of JMS factories that have been used. */
+    private void useEveryBundle(int amqpPort) throws Exception {
+        awaitProbe("ready", 200);
+        assertThat(Loopback.get(karaf.httpPort(), "/ngrid-metrics/metrics").body())
+                .contains("ngrid_node_running 1");
+        assertThat(HttpClient.newHttpClient()
+                        .send(
+                                HttpRequest.newBuilder(URI.create(
+                                                "http://127.0.0.1:" + karaf.httpPort() + "/ngrid/api/overview"))
+                                        .header(
+                                                "Authorization",
+                                                "Basic "
+                                                        + Base64.getEncoder()
+                                                                .encodeToString("karaf:karaf".getBytes(UTF_8)))
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("node-1");
+        try (NodeProbe probe = new NodeProbe(karaf)) {
+            await().atMost(LONG).until(() -> probe.node("WriteLatency"), Objects::nonNull);
+        }
+        awaitShell("ngrid:queue-create --codec json documents; ngrid:queue-offer documents '[1]'", "offered");
+        awaitShell("ngrid:gateway-info", ":" + amqpPort);
+        try (JMSContext jms =
+                new JmsConnectionFactory("amqp://127.0.0.1:" + amqpPort).createContext("karaf", "karaf")) {
+            jms.createProducer().send(jms.createQueue("letters"), "text");
+            assertThat(jms.createConsumer(jms.createQueue("letters")).receiveBody(String.class, LONG.toMillis()))
+                    .isEqualTo("text");
+        }
+    }
+
+    /** NGrid's classes that more class loaders have than the installed bundles explain, after a full collection. */
+    private List<String> classesWithOldCopies() throws IOException {
+        String jcmd =
+                Path.of(System.getProperty("ngrid.karaf.java.home"), "bin/jcmd").toString();
+        KarafNodes.emptyBoundedCaches(karaf, karafs.directory());
+        KarafNodes.run(new ProcessBuilder(jcmd, "" + karaf.pid(), "GC.run"));
+        Map<String, Long> copies = Pattern.compile("(?m)--(io\\.ngrid\\.[\\w.]+)/0x")
+                .matcher(KarafNodes.run(new ProcessBuilder(jcmd, "" + karaf.pid(), "VM.class_hierarchy")))
+                .results()
+                .collect(Collectors.groupingBy(result -> result.group(1), Collectors.counting()));
+        assertThat(copies.keySet().stream().map(name -> name.split("\\.", -1)[2]))
+                .contains(
+                        "api spi transport election replication storage node services json management shell metrics console amqp jms"
+                                .split(" "));
+        return copies.entrySet().stream()
+                .filter(entry ->
+                        !entry.getKey().matches(".*\\.spi\\.(settings|callback)\\..*")) // several bundles embed these
+                .filter(entry -> entry.getValue() > (entry.getKey().startsWith("io.ngrid.jms.") ? 2 : 1))
+                .map(entry -> entry.getKey().substring(0, entry.getKey().lastIndexOf('.')))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     private void assertHttpsAsDocumented() throws Exception {
         Path file = karaf.base().resolve("etc/console.p12");
         ProcessBuilder keytool = new ProcessBuilder(

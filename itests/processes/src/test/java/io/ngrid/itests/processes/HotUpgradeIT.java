@@ -1,6 +1,7 @@
 package io.ngrid.itests.processes;
 
 import static io.ngrid.itests.processes.ShopContainer.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.demo.NodeProbe;
@@ -22,6 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class HotUpgradeIT {
     private static final int WITH_FEATURE = 2;
     private static final int PAGE = 10_000;
+    private static final String COMMAND_ACL = "org.apache.karaf.command.acl.ngrid.cfg";
 
     /**
      * Qpid JMS does not wait for a send within a transaction. If the server closes first, it tells the exception listener, and
@@ -88,7 +95,7 @@ class HotUpgradeIT {
         return addresses;
     }
 
-    private void killLeaderAndUpgrade(Kar built, JmsWorkload jms) throws IOException {
+    private void killLeaderAndUpgrade(Kar built, JmsWorkload jms) throws Exception {
         ShopContainer killed = leader();
         killed.karaf().kill();
         nodes.stream().filter(node -> node != killed).forEach(ShopContainer::awaitWork);
@@ -99,23 +106,92 @@ class HotUpgradeIT {
 
         Runnable assertNothingRepeated = watchForRepeats();
         Kar next = NextKar.withSameApi(built, karafs.directory());
-        upgradeWithSameApi(built, next, jms);
-        // With the optional features named, they outlast the old KAR.
-        nodes.get(0)
-                .run("feature:install -u ngrid-amqp/V ngrid-jms/V ngrid-jakarta-jms/V".replace("V", next.version())
-                        + "; kar:uninstall " + built.name());
-        for (ShopContainer node : nodes) {
-            assertThat(node.bundles())
-                    .containsKeys(Stream.of("amqp", "jms", "jakarta-jms")
-                            .map(name -> "mvn:io.ngrid/ngrid-" + name + "/" + next.version())
-                            .toArray(String[]::new));
-            eventually()
-                    .untilAsserted(() -> assertThat(node.run("service:list ConnectionFactory"))
-                            .contains("javax.jms.ConnectionFactory", "jakarta.jms.ConnectionFactory"));
-        }
+        nodes.get(0).karaf().edit(COMMAND_ACL, Map.of("futureChange", "admin"));
+        List<List<String>> factories = connectionFactories();
 
+        failsToInstallBrokenReleases(nodes.get(0), built, next);
+        replaceWithSameApi(built, next, jms);
+        assertThat(nodes.get(0).configuration().get(COMMAND_ACL))
+                .contains("futureRead = viewer", "futureChange = admin", "queue-browse = admin")
+                .doesNotContain("futureChange = manager");
+        assertThat(nodes.get(1).configuration().get("jmx.acl.io.ngrid.Queue.cfg"))
+                .contains("futureChange = manager");
+        replaceWithSameApi(next, built, jms);
+
+        assertThat(connectionFactories()).as("service IDs").isEqualTo(factories);
+        assertThat(nodes.get(1).run("ngrid:event-list --no-format"))
+                .contains("release-install", "the node runs " + next.version() + " and has caught up");
         assertNothingLostAndEachOrderBilledOnce();
         assertNothingRepeated.run();
+    }
+
+    /** A component that uses a factory is deactivated when that is registered anew. */
+    private List<List<String>> connectionFactories() {
+        return nodes.stream()
+                .map(node -> eventually()
+                        .until(
+                                () -> node.run("service:list ConnectionFactory")
+                                        .lines()
+                                        .filter(line -> line.contains("service.id"))
+                                        .sorted()
+                                        .toList(),
+                                ids -> ids.size() == 2))
+                .toList();
+    }
+
+    private void failsToInstallBrokenReleases(ShopContainer node, Kar built, Kar next) throws Exception {
+        Path directory = karafs.directory();
+        List<String> activations = node.journal(Journal.ACTIVATED);
+        Map<String, String> bundles = node.bundles();
+        Path truncated =
+                Files.write(directory.resolve("cut.kar"), Arrays.copyOf(Files.readAllBytes(next.file()), 1_000_000));
+        Kar unresolvable = next.withBundle(
+                "ngrid-transport",
+                files -> files.put(
+                        "META-INF/MANIFEST.MF",
+                        new String(files.get("META-INF/MANIFEST.MF"), UTF_8)
+                                .replace("Import-Package: ", "Import-Package: absent,")
+                                .getBytes(UTF_8)),
+                directory);
+        Kar dead =
+                next.withBundle("ngrid-node", files -> files.remove("io/ngrid/node/loop/NodeEngine.class"), directory);
+
+        assertThat(node.shell("ngrid:release-install " + truncated)).contains("nothing was installed: cannot use");
+        assertThat(node.shell("ngrid:release-install '" + unresolvable.file() + "'"))
+                .contains("Error executing command: the node still runs " + built.version(), "absent");
+        assertThat(node.shell("ngrid:release-install --timeout 2s '" + dead.file() + "'"))
+                .contains("Error executing command: the node runs " + built.version() + " again", "has not started");
+
+        assertThat(node.bundles()).isEqualTo(bundles);
+        assertThat(node.run("kar:list; ngrid:lock-list")).doesNotContain(next.name(), "release-install");
+        assertThat(node.journal(Journal.ACTIVATED)).as("activations").isEqualTo(activations);
+        node.awaitWork();
+    }
+
+    /** Starts the installation as JConsole does. */
+    @SuppressWarnings("BanJNDI") // a fixed address on loopback
+    private static void installByJmx(ShopContainer node, Kar kar) throws IOException {
+        try (JMXConnector connector = JMXConnectorFactory.connect(
+                        new JMXServiceURL(node.karaf().jmxUrl()),
+                        Map.of(JMXConnector.CREDENTIALS, new String[] {"karaf", "karaf"}));
+                NodeProbe probe = new NodeProbe(node.karaf())) {
+            connector
+                    .getMBeanServerConnection()
+                    .invoke(
+                            new ObjectName("io.ngrid:type=Node,node=" + node.id()),
+                            "installRelease",
+                            new Object[] {kar.file().toString(), ""},
+                            new String[] {String.class.getName(), String.class.getName()});
+            String[] lines = eventually()
+                    .until(
+                            () -> (String[]) Objects.requireNonNullElse(
+                                            probe.node("InstallationProgress"), Map.<String, Object>of())
+                                    .getOrDefault("InstallationProgress", new String[0]),
+                            steps -> Stream.of(steps).anyMatch(step -> step.matches("\\S+ (OK|FAILED): .*")));
+            assertThat(lines[lines.length - 1]).contains("OK: the node runs " + kar.version());
+        } catch (JMException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Test
@@ -159,6 +235,12 @@ class HotUpgradeIT {
         startCluster(last, Map.of());
 
         upgradeAndRollBack(Release.LAST, last, built);
+        for (ShopContainer node : nodes) { // each must take over the lock of the one before
+            node.run("ngrid:release-install " + last.file());
+            assertRuns(node, built, last);
+        }
+        upgradeAndRollBack(Release.LAST, last, built);
+        leader().run("ngrid:lock-break --force ngrid.release-install");
         if (Release.LAST.hasLowerLevel()) {
             raiseFeatureLevel(Release.CURRENT);
         }
@@ -222,8 +304,10 @@ class HotUpgradeIT {
     /** The level has not risen yet, so all nodes can be downgraded. That takes less time than booting another cluster. */
     private void returnTo(Kar last, Kar built) throws IOException {
         followersThenLeader(node -> {
-            node.run("kar:install file:" + last.file());
-            replaceAllBundles(node, built, last);
+            // Forced, because the cluster's level has no locks yet.
+            assertThat(node.run("ngrid:release-install --force " + last.file()))
+                    .contains("OK: the node runs " + last.version());
+            assertRuns(node, built, last);
             assertThat(node.status("Version")).isEqualTo(last.version());
         });
     }
@@ -239,19 +323,33 @@ class HotUpgradeIT {
         }
     }
 
-    private void upgradeWithSameApi(Kar from, Kar to, JmsWorkload jms) throws IOException {
-        followersThenLeader(node -> {
+    /** The command transfers the leadership itself. */
+    private void replaceWithSameApi(Kar from, Kar to, JmsWorkload jms) throws IOException {
+        for (ShopContainer node : nodes) {
             List<String> activations = node.journal(Journal.ACTIVATED);
             List<String> failures = node.journal(Journal.FAILED);
             int drained = node.journal(Journal.DRAINED).size();
-            node.run("kar:install file:" + to.file());
             node.holdHandlers();
-            install(node, from, to);
+            if (node == nodes.get(1)) {
+                installByJmx(node, to);
+            } else {
+                boolean leads = node.status("State").equals("LEADER");
+                String output = node.run("ngrid:release-install " + to.file());
+                assertThat(output).contains("OK: the node runs " + to.version()).doesNotContain("Warning");
+                assertThat(output.contains("Transferred the leadership"))
+                        .as(output)
+                        .isEqualTo(leads);
+            }
+            node.releaseHandlers();
+            assertRuns(node, from, to);
+            assertThat(node.run("feature:list -i --no-format; kar:list"))
+                    .contains("ngrid-jakarta-jms")
+                    .doesNotContain(from.version() + " ", from.version() + "\t", from.name());
             assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
             assertThat(node.journal(Journal.ACTIVATED)).as("activations").isEqualTo(activations);
             assertThat(node.journal(Journal.FAILED)).as("failed offers").isEqualTo(failures);
             jms.awaitProgress();
-        });
+        }
     }
 
     private void upgradeWithNewApi(Kar from, Kar to) throws IOException {

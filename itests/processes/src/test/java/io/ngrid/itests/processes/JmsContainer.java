@@ -6,7 +6,6 @@ import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.demo.KarafInstance;
-import io.ngrid.itests.caches.BoundedCaches;
 import io.ngrid.itests.javax.JavaxProbe;
 import io.ngrid.itests.jms.JmsProbe;
 import io.ngrid.itests.watcher.Watcher;
@@ -118,11 +117,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
     }
 
     void emptyBoundedCaches() throws IOException {
-        Path bundle = new TestBundle("caches")
-                .packageOf(BoundedCaches.class)
-                .header("Bundle-Activator", BoundedCaches.class.getName())
-                .writeTo(karafs.directory());
-        run("bundle:install -s " + bundle.toUri() + "; bundle:uninstall caches");
+        KarafNodes.emptyBoundedCaches(karaf.karaf(), karafs.directory());
     }
 
     void awaitProbe() {

@@ -1,5 +1,7 @@
 package io.ngrid.itests.processes;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -39,6 +42,18 @@ final class Kar {
         Path file = directory.resolve("ngrid-features-" + version + ".kar");
         zip(entries, new ZipOutputStream(Files.newOutputStream(file)));
         return new Kar(file, entries);
+    }
+
+    /** A copy in a new directory, in which the files of one bundle are changed. */
+    Kar withBundle(String artifact, Consumer<Map<String, byte[]>> change, Path parent) throws IOException {
+        String url = "mvn:io.ngrid/" + artifact + "/" + version;
+        Map<String, byte[]> files = unzip(new ByteArrayInputStream(artifact(url)));
+        change.accept(files);
+        ByteArrayOutputStream jar = new ByteArrayOutputStream();
+        zip(files, new ZipOutputStream(jar));
+        Map<String, byte[]> changed = new LinkedHashMap<>(entries);
+        changed.put(path(url), jar.toByteArray());
+        return write(Files.createTempDirectory(parent, "changed kar"), version, changed);
     }
 
     Path file() {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.KarafCluster;
 import io.ngrid.demo.KarafInstance;
+import io.ngrid.itests.caches.BoundedCaches;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,6 +180,15 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
                         .commandLine()
                         .orElse("")
                         .contains(instance.base().toString()));
+    }
+
+    static void emptyBoundedCaches(KarafInstance instance, Path directory) throws IOException {
+        Path bundle = new TestBundle("caches")
+                .packageOf(BoundedCaches.class)
+                .header("Bundle-Activator", BoundedCaches.class.getName())
+                .writeTo(directory);
+        assertThat(shell(instance, "bundle:install -s " + bundle.toUri() + "; bundle:uninstall caches"))
+                .doesNotContain("Error");
     }
 
     private static void kill(ProcessHandle process) {

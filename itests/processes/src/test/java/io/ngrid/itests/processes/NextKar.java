@@ -14,9 +14,11 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Derives the next minor release from a KAR. The code is the same, and the versions rise as in a release: those of the features, of the
- * artifacts that have the project's version, of the imports from them, and optionally of {@code api} and {@code services}.
+ * artifacts that have the project's version, of the imports from them, and optionally of the bundles that restart applications. Each access list gains two operations.
  */
 final class NextKar {
+    private static final String NEW_RULES = "futureRead = viewer\nfutureChange = manager\n";
+
     private final Kar current;
     private final boolean withApi;
     private final String version;
@@ -43,10 +45,14 @@ final class NextKar {
                 .replace("\"ngrid-" + current.version() + "\"", "\"ngrid-" + version + "\"");
         for (String url : Kar.urls(features)) {
             byte[] content = current.artifact(url);
-            if (hasProjectVersion(url) || (withApi && isApiOrServices(url))) {
+            if (hasProjectVersion(url) || (withApi && isStable(url))) {
                 String next = nextMinor(versionOf(url));
                 String raised = url.replace("/" + versionOf(url), "/" + next);
                 raisedFeatures = raisedFeatures.replace(url + "<", raised + "<");
+                if (url.contains("-acl")) {
+                    content =
+                            (new String(content, StandardCharsets.UTF_8) + NEW_RULES).getBytes(StandardCharsets.UTF_8);
+                }
                 entries.put(Kar.path(raised), Kar.path(url).endsWith(".jar") ? raise(content, next) : content);
             } else {
                 entries.put(Kar.path(url), content);
@@ -64,6 +70,8 @@ final class NextKar {
         headers.computeIfPresent(
                 new Attributes.Name("Import-Package"),
                 (name, imports) -> imports.toString().replace(bundleRange(current.version()), bundleRange(version)));
+        files.computeIfPresent(
+                "io/ngrid/node/loop/version.txt", (name, old) -> version.getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         manifest.write(text);
         files.put(JarFile.MANIFEST_NAME, text.toByteArray());
@@ -81,11 +89,11 @@ final class NextKar {
     }
 
     private boolean hasProjectVersion(String url) {
-        return url.startsWith("mvn:io.ngrid/") && versionOf(url).equals(current.version()) && !isApiOrServices(url);
+        return url.startsWith("mvn:io.ngrid/") && versionOf(url).equals(current.version()) && !isStable(url);
     }
 
-    private static boolean isApiOrServices(String url) {
-        return url.contains("/ngrid-api/") || url.contains("/ngrid-services/");
+    private static boolean isStable(String url) {
+        return url.matches(".*/ngrid-(api|services|jms|jakarta-jms)/.*");
     }
 
     private static String versionOf(String url) {

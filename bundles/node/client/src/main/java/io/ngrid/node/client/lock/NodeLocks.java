@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -140,6 +141,29 @@ public final class NodeLocks {
         return broken.token() == 0
                 ? Optional.empty()
                 : Optional.of(new BrokenLock(broken.token(), TimeUnit.NANOSECONDS.toMillis(broken.remainingNanos())));
+    }
+
+    /**
+     * Acquires a lock for the longest lease. It stays held when this node closes.
+     *
+     * @return the token; 0 if the lock has another holder
+     */
+    public long acquireUnrenewed(String name, String owner) {
+        GridClient client = runtime.client;
+        Failures.requireLevel(client, client.level(), FeatureLevel.LOCKS, "a lock");
+        LockAction acquire = new LockAction.Acquire(name, UUID.randomUUID(), owner, LockAction.MAX_LEASE_NANOS);
+        LongSupplier attempt =
+                () -> Failures.expect(Result.Locked.class, ClusterCalls.write(client, acquire, runtime.timeoutNanos))
+                        .token();
+        // The second entry follows every entry that the leader proposed before it had applied the first.
+        return attempt.getAsLong() == 0 ? 0 : attempt.getAsLong();
+    }
+
+    /** Releases a lock of {@link #acquireUnrenewed}, which another node may have acquired. */
+    public void release(String name, long token) {
+        Failures.expect(
+                Result.Flag.class,
+                ClusterCalls.write(runtime.client, new LockAction.Release(name, token), runtime.timeoutNanos));
     }
 
     private synchronized List<SingletonRunner> singletons() {

@@ -3,13 +3,16 @@ package io.ngrid.node.loop.membership;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.Peer;
+import io.ngrid.spi.view.LockView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +67,9 @@ public final class UpgradeCoordinator {
             return;
         }
         int common = commonLevel(configuration);
-        if (common > configuration.level() && isSettled(configuration, now)) {
+        if (common > configuration.level()
+                && isSettled(configuration, now)
+                && installation(group).isEmpty()) {
             LOG.info("state=raising_level node={} from={} to={}", self, configuration.level(), common);
             group.proposeConfiguration(configuration.atLevel(common));
         }
@@ -98,7 +103,7 @@ public final class UpgradeCoordinator {
                     + ", the highest that this version supports";
         }
         Configuration considered = withoutAbsent ? connectedOnly(configuration) : configuration;
-        String obstacle = blockers(considered);
+        String obstacle = installation(group).orElseGet(() -> blockers(considered));
         if (!obstacle.isEmpty() || !group.canReconfigure()) {
             throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
                     + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
@@ -106,6 +111,16 @@ public final class UpgradeCoordinator {
         int common = commonLevel(considered);
         group.proposeConfiguration(configuration.atLevel(common));
         return "the cluster goes from feature level " + configuration.level() + " to " + common;
+    }
+
+    /** Describes a running installation, which may yet put an older release on its node. */
+    private static Optional<String> installation(ReplicatedGroup group) {
+        GridState state = group.state();
+        return Optional.ofNullable(state.locks().get(LockView.INSTALLATION))
+                .filter(lock -> !lock.broken() && state.at(group.logTime()).isHeld(lock))
+                .map(lock -> lock.node()
+                        + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
+                        + LockView.INSTALLATION);
     }
 
     /** The configuration, restricted to this node and the connected voters. */

@@ -1,0 +1,243 @@
+package io.ngrid.management.installer;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceReference;
+
+/** Installs a release, and reinstalls the previous one if the new one does not work. Each phase can be repeated after a restart. */
+final class Installation implements Runnable {
+    private static final String PHASE = "phase";
+    private static final String FEATURES = "features";
+    private static final String PREVIOUS_FEATURES = "previous.features";
+    private static final String REPOSITORY = "repository";
+    private static final String PREVIOUS_REPOSITORY = "previous.repository";
+    private static final String REASON = "reason";
+
+    /** The end of the lock's lease that is kept for the return to the previous release. */
+    private static final long RETURN_MILLIS = 600_000;
+
+    private enum Phase {
+        PREPARE,
+        INSTALL,
+        RETURN,
+        FINISH
+    }
+
+    private final BundleContext context;
+    private final Plan plan;
+    private final Progress progress;
+    private final Releases releases;
+    private final NodeHealth health;
+    private final String version;
+    private final String previous;
+
+    Installation(BundleContext context, Plan plan, Progress progress) {
+        this.context = context;
+        this.plan = plan;
+        this.progress = progress;
+        releases = new Releases(context);
+        health = new NodeHealth(context, plan, progress);
+        version = plan.get(Plan.VERSION);
+        previous = plan.get(Plan.PREVIOUS_VERSION);
+    }
+
+    private Phase phase() {
+        return plan.get(PHASE).isEmpty() ? Phase.PREPARE : Phase.valueOf(plan.get(PHASE));
+    }
+
+    @Override
+    public void run() {
+        if (phase() != Phase.PREPARE) {
+            progress.step("Continuing the installation of " + version + " after a restart");
+        }
+        while (phase() != Phase.FINISH) {
+            Phase phase = phase();
+            Phase next;
+            try {
+                next = switch (phase) {
+                    case PREPARE -> prepare();
+                    case INSTALL -> install();
+                    default -> returnToPrevious();
+                };
+            } catch (Exception | LinkageError e) {
+                if (e instanceof InterruptedException || isStopping()) {
+                    return; // the next start of the bundle repeats this phase
+                }
+                next = failed(phase, describe(e));
+            }
+            try {
+                plan.with(PHASE, next).save();
+            } catch (RuntimeException e) {
+                progress.warn("the installation cannot continue after a restart: " + describe(e));
+            }
+        }
+        finish();
+    }
+
+    private boolean isStopping() {
+        try {
+            return Thread.currentThread().isInterrupted()
+                    || context.getBundle(0).getState() == Bundle.STOPPING;
+        } catch (IllegalStateException e) { // the bundle has stopped
+            return true;
+        }
+    }
+
+    private Phase prepare() throws Exception {
+        Set<String> installed = releases.installed();
+        plan.with(PREVIOUS_REPOSITORY, releases.uri(previous));
+        releases.requireArtifacts(previous);
+        releases.add(version, plan.kar());
+        plan.with(REPOSITORY, releases.uri(version));
+        releases.requireRemovableAbove(version);
+        Set<String> replacements = releases.replacements(installed, version);
+        progress.step("Resolving " + String.join(", ", replacements));
+        releases.simulate(replacements);
+        plan.withAll(PREVIOUS_FEATURES, installed).withAll(FEATURES, replacements);
+        health.record();
+        return Phase.INSTALL;
+    }
+
+    private Phase install() throws Exception {
+        progress.step("Installing " + version + ": workers finish their elements, and the node restarts");
+        releases.install(uri(REPOSITORY), plan.all(FEATURES));
+        health.await(plan.number(Plan.TIMEOUT_MILLIS), plan.number(Plan.LOCKED_UNTIL_MILLIS) - RETURN_MILLIS);
+        optional("the access lists may lack rules for new operations", this::addAccessRules);
+        optional("cannot check the boot features", this::warnAboutBootFeatures);
+        optional(previous + " is still offered by feature:list", () -> releases.remove(previous));
+        return end(
+                true,
+                "the node runs " + version
+                        + (health.wasReady() ? " and has caught up" : ", but was not ready before; see ngrid:check"));
+    }
+
+    private Phase returnToPrevious() throws Exception {
+        String failure = version + " does not work here: " + plan.get(REASON);
+        if (System.currentTimeMillis() > plan.number(Plan.LOCKED_UNTIL_MILLIS)) {
+            return end(
+                    false,
+                    failure + ". The lock has expired and the feature level may have risen, so " + previous
+                            + " was not reinstalled; check the level with ngrid:status on another node, and use feature:install -u");
+        }
+        progress.step("Returning to " + previous + ", because " + failure);
+        releases.install(uri(PREVIOUS_REPOSITORY), plan.all(PREVIOUS_FEATURES));
+        removeNewRelease();
+        health.await(Math.max(plan.number(Plan.TIMEOUT_MILLIS), Plan.DEFAULT_TIMEOUT_MILLIS), Long.MAX_VALUE);
+        return end(false, "the node runs " + previous + " again, because " + failure);
+    }
+
+    private Phase failed(Phase phase, String reason) {
+        if (phase == Phase.PREPARE) {
+            removeNewRelease();
+            return end(
+                    false,
+                    "the node still runs " + previous + ", because " + version + " cannot be installed: " + reason);
+        }
+        if (phase == Phase.INSTALL) {
+            plan.with(REASON, reason);
+            return Phase.RETURN;
+        }
+        return end(
+                false,
+                "the node needs attention; see ngrid:status and the log, or restart the container. The return to "
+                        + previous + " failed: " + reason + ". Before that, " + version + " failed: "
+                        + plan.get(REASON));
+    }
+
+    private Phase end(boolean succeeded, String result) {
+        plan.with(Plan.SUCCEEDED, succeeded).with(Plan.RESULT, result);
+        return Phase.FINISH;
+    }
+
+    /** Otherwise Karaf would prefer its features, if they have the higher version. */
+    private void removeNewRelease() {
+        optional(version + " is still offered by feature:list", () -> releases.remove(version));
+    }
+
+    private void addAccessRules() throws Exception {
+        AccessRules rules = new AccessRules(etc(), releases.accessLists(uri(PREVIOUS_REPOSITORY)));
+        for (Map.Entry<String, String> list :
+                releases.accessLists(uri(REPOSITORY)).entrySet()) {
+            Set<String> added = rules.add(list.getKey(), list.getValue(), version);
+            if (!added.isEmpty()) {
+                progress.step("Added to " + list.getKey() + ": " + String.join(", ", added));
+            }
+        }
+    }
+
+    private void warnAboutBootFeatures() throws IOException {
+        Path file = etc().resolve("org.apache.karaf.features.cfg");
+        Map<String, String> settings = AccessRules.parse(Files.readString(file));
+        String boot = settings.getOrDefault("featuresBoot", "");
+        if (Pattern.compile("\\bngrid").matcher(boot).find()
+                && !settings.getOrDefault("featuresRepositories", "").contains("/ngrid-features/" + version + "/")) {
+            progress.warn(
+                    "bin/karaf clean would reinstall the version of NGrid that " + file
+                            + " names, which may not open the data. Run this command again afterwards, or replace the distribution");
+        }
+    }
+
+    private URI uri(String key) {
+        return URI.create(plan.get(key));
+    }
+
+    private Path etc() {
+        return Path.of(context.getProperty("karaf.etc"));
+    }
+
+    /** The last line comes last, so that a script can start the next installation as soon as it appears. */
+    private void finish() {
+        optional(
+                "the lock ngrid.release-install stays held for an hour, unless you end it with ngrid:lock-break",
+                this::report);
+        try {
+            context.getBundle().uninstall();
+            plan.delete();
+        } catch (BundleException | IOException | IllegalStateException e) {
+            progress.warn("the installer has left its bundle or its files behind: " + describe(e));
+        }
+        progress.finish(Boolean.parseBoolean(plan.get(Plan.SUCCEEDED)), plan.get(Plan.RESULT));
+    }
+
+    /** The node releases the lock, and audits the result. Release 1.5.0 has no receiver; the next installation ignores its lock. */
+    @SuppressWarnings("unchecked")
+    private void report() throws InvalidSyntaxException {
+        for (ServiceReference<?> receiver : context.getServiceReferences(Consumer.class, "(" + Plan.RECEIVER + "=*)")) {
+            ((Consumer<Map<String, String>>) context.getService(receiver)).accept(plan.toMap());
+        }
+    }
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private void optional(String consequence, Step step) {
+        try {
+            step.run();
+        } catch (Exception e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            progress.warn(consequence + ": " + describe(e));
+        }
+    }
+
+    /** The resolver's message nests each cause in the one before, and only the last names what is missing. */
+    private static String describe(Throwable error) {
+        String text = error instanceof IllegalStateException
+                ? Objects.requireNonNullElse(error.getMessage(), error.toString())
+                : error.toString();
+        return text.replaceFirst("(?s).*\\[caused by: (.*?)]*$", "$1");
+    }
+}

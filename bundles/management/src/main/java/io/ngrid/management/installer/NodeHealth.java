@@ -1,0 +1,198 @@
+package io.ngrid.management.installer;
+
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceReference;
+
+/** Decides whether everything that worked before an installation works again. It reads MBeans, because they are the same in all releases. */
+final class NodeHealth {
+    private static final String READY = "before.ready";
+    private static final String BUNDLES = "before.bundles";
+    private static final String GATEWAYS = "before.gateways";
+    private static final String REFUSED = "before.refused";
+
+    private static final long POLL_MILLIS = 200;
+    private static final long REPORT_MILLIS = 5_000;
+    private static final long REPEAT_MILLIS = 30_000;
+
+    /** Files are read after the node has started, and may be refused a moment later. */
+    private static final long SETTLE_MILLIS = 2_000;
+
+    /** An error can end without an operator, for example when a port becomes free. */
+    private static final long ERROR_MILLIS = 20_000;
+
+    /**
+     * What does not work yet.
+     *
+     * @param isError whether it is unlikely to end with time
+     * @param position changes while the node catches up; otherwise empty
+     */
+    private record Problem(String text, boolean isError, String position) {}
+
+    private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+    private final BundleContext context;
+    private final Plan plan;
+    private final Progress progress;
+
+    NodeHealth(BundleContext context, Plan plan, Progress progress) {
+        this.context = context;
+        this.plan = plan;
+        this.progress = progress;
+    }
+
+    /** Adds what works now to the plan. */
+    void record() throws JMException, InvalidSyntaxException {
+        Set<String> active = new TreeSet<>();
+        for (Bundle bundle : context.getBundles()) {
+            if (bundle.getState() == Bundle.ACTIVE) {
+                active.add(String.valueOf(bundle.getSymbolicName()));
+            }
+        }
+        ObjectName node = node();
+        plan.with(READY, node != null && (Boolean) server.getAttribute(node, "Ready"))
+                .withAll(BUNDLES, active)
+                .withAll(GATEWAYS, gateways())
+                .withAll(REFUSED, refused().keySet());
+    }
+
+    boolean wasReady() {
+        return Boolean.parseBoolean(plan.get(READY));
+    }
+
+    /**
+     * Waits until everything works again.
+     *
+     * @param timeoutMillis starts again whenever the node makes progress in catching up
+     * @param latestMillis the time of day at which the wait ends regardless
+     * @throws IllegalStateException with the problem that remains
+     */
+    void await(long timeoutMillis, long latestMillis) throws InterruptedException, InvalidSyntaxException {
+        long advanced = now();
+        long unhealthy = advanced;
+        long withoutError = advanced;
+        long reported = advanced - REPORT_MILLIS;
+        String position = "";
+        String shown = "";
+        while (true) {
+            Problem problem = problem();
+            long now = now();
+            if (problem == null || !problem.isError) {
+                withoutError = now;
+            }
+            if (problem == null) {
+                if (now - unhealthy >= SETTLE_MILLIS) {
+                    return;
+                }
+            } else {
+                unhealthy = now;
+                if (!problem.position.isEmpty() && !problem.position.equals(position)) {
+                    position = problem.position;
+                    advanced = now;
+                }
+                if (now - withoutError > ERROR_MILLIS) {
+                    throw new IllegalStateException(problem.text);
+                }
+                if (now - advanced > timeoutMillis || System.currentTimeMillis() > latestMillis) {
+                    throw new IllegalStateException(
+                            problem.text + " after " + (now - advanced) / 1000 + " s; the log may have the reason");
+                }
+                if (now - reported >= (problem.text.equals(shown) ? REPEAT_MILLIS : REPORT_MILLIS)) {
+                    reported = now;
+                    shown = problem.text;
+                    progress.step("Waiting: " + problem.text);
+                }
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private static long now() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private @Nullable Problem problem() throws InvalidSyntaxException {
+        Map<String, String> refused = refused();
+        refused.keySet().removeAll(plan.all(REFUSED));
+        if (!refused.isEmpty()) {
+            return new Problem(String.join("; ", refused.values()), true, "");
+        }
+        Set<String> stopped = stoppedBundles();
+        if (!stopped.isEmpty()) { // after a restart, bundles may take long to start
+            return new Problem("these bundles are not active: " + String.join(", ", stopped), false, "");
+        }
+        try {
+            ObjectName node = node();
+            if (node == null) {
+                return new Problem("the node has not started", false, "");
+            }
+            if (wasReady() && !(Boolean) server.getAttribute(node, "Ready")) {
+                return notReady(node);
+            }
+            return gateways().containsAll(plan.all(GATEWAYS))
+                    ? null
+                    : new Problem("the AMQP server has not started", false, "");
+        } catch (JMException | JMRuntimeException e) { // the MBean was unregistered meanwhile
+            return new Problem("the node's MBean does not answer (" + e + ")", false, "");
+        }
+    }
+
+    private Problem notReady(ObjectName node) throws JMException {
+        Object note = server.getAttribute(node, "StorageNote");
+        Object applied = server.getAttribute(node, "AppliedIndex");
+        String detail = (server.getAttribute(node, "Reason") + " " + note).strip();
+        return new Problem(
+                "the node is " + server.getAttribute(node, "State") + " and has not caught up ("
+                        + (detail.isEmpty() ? "entry " + applied + " is applied" : detail) + ")",
+                !(Boolean) server.getAttribute(node, "Live"),
+                applied + " " + note);
+    }
+
+    /** A bundle that the new release no longer has is not a problem. */
+    private Set<String> stoppedBundles() {
+        Set<String> stopped = new TreeSet<>();
+        Set<String> active = new TreeSet<>();
+        for (Bundle bundle : context.getBundles()) {
+            (bundle.getState() == Bundle.ACTIVE ? active : stopped).add(String.valueOf(bundle.getSymbolicName()));
+        }
+        stopped.retainAll(plan.all(BUNDLES));
+        stopped.removeAll(active);
+        return stopped;
+    }
+
+    private @Nullable ObjectName node() throws JMException {
+        return server.queryNames(new ObjectName("io.ngrid:type=Node,*"), null).stream()
+                .findAny()
+                .orElse(null);
+    }
+
+    private Set<String> gateways() throws JMException {
+        Set<String> names = new TreeSet<>();
+        server.queryNames(new ObjectName("io.ngrid:type=Gateway,*"), null)
+                .forEach(name -> names.add(name.getKeyProperty("name")));
+        return names;
+    }
+
+    /** The reasons by PID, as RefusedFiles publishes them. A listener's key is not stable, so only files count. */
+    private Map<String, String> refused() throws InvalidSyntaxException {
+        Map<String, String> reasons = new TreeMap<>();
+        for (ServiceReference<String> file : context.getServiceReferences(
+                String.class, "(&(ngrid.refused.pid=*)(!(ngrid.refused.reason=listener *)))")) {
+            reasons.put(
+                    String.valueOf(file.getProperty("ngrid.refused.pid")),
+                    String.valueOf(file.getProperty("ngrid.refused.reason")));
+        }
+        return reasons;
+    }
+}

@@ -1,0 +1,270 @@
+package io.ngrid.management.installer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.karaf.features.ConfigFileInfo;
+import org.apache.karaf.features.Dependency;
+import org.apache.karaf.features.Feature;
+import org.apache.karaf.features.FeaturesService;
+import org.apache.karaf.features.FeaturesService.Option;
+import org.apache.karaf.features.Repository;
+import org.apache.karaf.kar.KarService;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Version;
+import org.osgi.util.tracker.ServiceTracker;
+
+/** The releases of NGrid in Karaf. Each is a feature repository named {@code ngrid-VERSION}, which usually comes from a KAR. */
+final class Releases {
+    private static final String PREFIX = "ngrid-";
+    private static final String CORE = "ngrid-core";
+    private static final long SERVICE_MILLIS = 120_000;
+
+    private final BundleContext context;
+
+    Releases(BundleContext context) {
+        this.context = context;
+    }
+
+    /** Waits for the service, because the container may be starting. The bundle holds it until it stops. */
+    private <T> T service(Class<T> type) throws InterruptedException {
+        ServiceTracker<T, T> tracker = new ServiceTracker<>(context, type, null);
+        tracker.open();
+        T service = tracker.waitForService(SERVICE_MILLIS);
+        if (service == null) {
+            throw new IllegalStateException("Karaf's " + type.getSimpleName() + " is not running");
+        }
+        return service;
+    }
+
+    private FeaturesService features() throws InterruptedException {
+        return service(FeaturesService.class);
+    }
+
+    private List<Repository> all() throws Exception {
+        return Stream.of(features().listRepositories())
+                .filter(repository -> String.valueOf(repository.getName()).startsWith(PREFIX)
+                        && feature(repository, CORE).isPresent())
+                .toList();
+    }
+
+    private Repository of(String version) throws Exception {
+        return find(version)
+                .orElseThrow(() -> new IllegalStateException(
+                        "Karaf has no feature repository " + PREFIX + version + "; the log may have the reason"));
+    }
+
+    private Optional<Repository> find(String version) throws Exception {
+        return all().stream()
+                .filter(repository -> repository.getName().equals(PREFIX + version))
+                .findAny();
+    }
+
+    private static Optional<Feature> feature(Repository repository, String name) {
+        return Stream.of(repository.getFeatures())
+                .filter(feature -> feature.getName().equals(name))
+                .findAny();
+    }
+
+    /**
+     * The IDs of the installed features. It includes those that others have brought, because Karaf could choose any version for them.
+     * Only the core is left out if the feature {@code ngrid} determines its version.
+     */
+    Set<String> installed() throws Exception {
+        FeaturesService service = features();
+        Set<String> ids = new TreeSet<>();
+        for (Repository repository : all()) {
+            boolean pinned =
+                    feature(repository, "ngrid").filter(service::isInstalled).isPresent();
+            for (Feature feature : repository.getFeatures()) {
+                if (service.isInstalled(feature)
+                        && (!pinned || !feature.getName().equals(CORE) || service.isRequired(feature))) {
+                    ids.add(feature.getId());
+                }
+            }
+        }
+        if (ids.isEmpty()) {
+            throw new IllegalStateException("NGrid was not installed as a feature");
+        }
+        return ids;
+    }
+
+    /** Fails unless the installed bundles could be installed again. */
+    void requireArtifacts(String version) {
+        for (Bundle bundle : context.getBundles()) {
+            if (bundle.getLocation().startsWith("mvn:io.ngrid/")) {
+                try {
+                    open(bundle.getLocation()).close();
+                } catch (IOException e) {
+                    throw new IllegalStateException(
+                            "a return would fail, as " + bundle.getLocation()
+                                    + " is in no repository; run kar:install with the KAR of " + version,
+                            e);
+                }
+            }
+        }
+    }
+
+    /** Replaces an earlier KAR of this version, which may be the broken one of a failed attempt. */
+    void add(String version, Path kar) throws Exception {
+        remove(version);
+        service(KarService.class).install(kar.toUri());
+    }
+
+    /** The same features in another version. */
+    Set<String> replacements(Set<String> ids, String version) throws Exception {
+        Repository release = of(version);
+        requireNoOtherVersion(release);
+        Set<String> replacements = new TreeSet<>();
+        for (String id : ids) {
+            String name = id.substring(0, id.indexOf('/'));
+            replacements.add(feature(release, name)
+                    .orElseThrow(
+                            () -> new IllegalStateException("it has no feature " + name + "; uninstall that first"))
+                    .getId());
+        }
+        return replacements;
+    }
+
+    /** Karaf would satisfy an application's feature that excludes the new version by running both versions. */
+    private void requireNoOtherVersion(Repository release) throws Exception {
+        FeaturesService service = features();
+        for (Feature dependent : service.listInstalledFeatures()) {
+            if (feature(release, dependent.getName()).isPresent()) {
+                continue;
+            }
+            for (Dependency dependency : dependent.getDependencies()) {
+                Optional<String> wanted = feature(release, dependency.getName()).map(Feature::getId);
+                if (wanted.isPresent()
+                        && dependency.hasVersion()
+                        && Stream.of(service.getFeatures(dependency.getName(), dependency.getVersion()))
+                                .noneMatch(accepted -> accepted.getId().equals(wanted.get()))) {
+                    throw new IllegalStateException(
+                            "the feature " + dependent.getId() + " accepts only " + dependency.getName() + " "
+                                    + dependency.getVersion() + "; give it a range such as [1.5,2)");
+                }
+            }
+        }
+    }
+
+    void simulate(Set<String> ids) throws Exception {
+        features().installFeatures(ids, EnumSet.of(Option.Upgrade, Option.Simulate));
+    }
+
+    URI uri(String version) throws Exception {
+        return of(version).getURI();
+    }
+
+    /** Fails if {@link #install} could not hide the higher releases. */
+    void requireRemovableAbove(String version) throws Exception {
+        for (URI higher : above(uri(version))) {
+            Optional<Repository> other = naming(higher);
+            if (other.isPresent()) {
+                throw new IllegalStateException(
+                        "the feature repository " + other.get().getURI() + " names " + higher
+                                + ", so Karaf would run both versions; remove that line");
+            }
+        }
+    }
+
+    private Optional<Repository> naming(URI release) throws Exception {
+        return Stream.of(features().listRepositories())
+                .filter(other -> List.of(other.getRepositories()).contains(release))
+                .findAny();
+    }
+
+    private List<URI> above(URI release) throws Exception {
+        Version limit = version(features().createRepository(release));
+        return all().stream()
+                .filter(other -> version(other).compareTo(limit) > 0)
+                .map(Repository::getURI)
+                .toList();
+    }
+
+    private static Version version(Repository release) {
+        return Version.parseVersion(feature(release, CORE).orElseThrow().getVersion());
+    }
+
+    /** Replaces the installed features with those of a release. */
+    void install(URI release, Set<String> ids) throws Exception {
+        FeaturesService service = features();
+        service.addRepository(release);
+        List<URI> higher = above(release);
+        if (!higher.isEmpty()) {
+            // Karaf would resolve dependencies without a version to a higher release, and run it beside this one. Only
+            // this call removes
+            // a repository whose features are installed. It hides the result of its deployment, so that is only
+            // simulated.
+            Set<URI> repositories = new HashSet<>();
+            Stream.of(service.listRequiredRepositories()).forEach(repository -> repositories.add(repository.getURI()));
+            repositories.removeAll(higher);
+            service.updateReposAndRequirements(repositories, requirements(ids), EnumSet.of(Option.Simulate));
+        }
+        service.installFeatures(ids, EnumSet.of(Option.Upgrade));
+        if (Stream.of(context.getBundles())
+                        .filter(bundle -> "io.ngrid.node".equals(bundle.getSymbolicName()))
+                        .count()
+                > 1) {
+            throw new IllegalStateException("Karaf has installed two versions of NGrid; feature:list -i shows them");
+        }
+    }
+
+    private Map<String, Set<String>> requirements(Set<String> ids) throws InterruptedException {
+        Map<String, Set<String>> regions = features().listRequirements();
+        Set<String> root = regions.computeIfAbsent(FeaturesService.ROOT_REGION, region -> new HashSet<>());
+        for (String id : ids) {
+            String[] parts = id.split("/", 2);
+            root.removeIf(requirement -> requirement.startsWith("feature:" + parts[0] + "/"));
+            root.add("feature:" + parts[0] + "/[" + parts[1] + "," + parts[1] + "]");
+        }
+        return regions;
+    }
+
+    /** Keeps a release that another repository names. The repository goes first, or the KAR would try to uninstall features. */
+    void remove(String version) throws Exception {
+        Optional<URI> uri = find(version).map(Repository::getURI);
+        if (uri.isPresent()) {
+            if (naming(uri.get()).isPresent()) {
+                return;
+            }
+            features().removeRepository(uri.get(), false);
+        }
+        KarService kars = service(KarService.class);
+        if (kars.list().contains("ngrid-features-" + version)) {
+            kars.uninstall("ngrid-features-" + version);
+        }
+    }
+
+    /** The content of the access lists that a release ships, by file name. */
+    Map<String, String> accessLists(URI release) throws Exception {
+        Map<String, String> lists = new TreeMap<>();
+        for (Feature feature : features().createRepository(release).getFeatures()) {
+            for (ConfigFileInfo file : feature.getConfigurationFiles()) {
+                String name = file.getFinalname().substring(file.getFinalname().lastIndexOf('/') + 1);
+                if (name.contains(".acl.")) {
+                    try (InputStream in = open(file.getLocation())) {
+                        lists.put(name, new String(in.readAllBytes(), UTF_8));
+                    }
+                }
+            }
+        }
+        return lists;
+    }
+
+    private static InputStream open(String location) throws IOException {
+        return URI.create(location.strip()).toURL().openStream();
+    }
+}

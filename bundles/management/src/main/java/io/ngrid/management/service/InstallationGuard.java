@@ -1,0 +1,133 @@
+package io.ngrid.management.service;
+
+import io.ngrid.api.NGridException;
+import io.ngrid.spi.view.LockView;
+import io.ngrid.spi.view.NodeReport;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.NodeView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Decides whether the cluster allows this node to install a release now, and takes the lock that keeps it so. */
+record InstallationGuard(NodeView view) {
+    /** That of release 1.5.0. Older ones lack MBean attributes that the installer reads. */
+    private static final int OLDEST_LEVEL = 10;
+
+    /** A voter that lags further would stall writes if the quorum depended on it. */
+    private static final long MAX_LAG_ENTRIES = 10_000;
+
+    /**
+     * Takes the lock, and checks the cluster under it.
+     *
+     * @param force whether to continue if the cluster cannot spare this node, or cannot grant the lock
+     * @param warnings receives what {@code force} has overridden
+     * @return the token of the lock; 0 if there is none
+     * @throws IllegalStateException if the installation is refused; the lock is not held then
+     */
+    long admit(ReleaseArchive release, boolean force, Consumer<String> warnings) {
+        String version = release.version();
+        if (version.equals(view.status().version())) {
+            throw refused("this node already runs " + version);
+        }
+        if (release.level() < OLDEST_LEVEL) {
+            throw refused("this command installs 1.5.0 and later; install " + version + " with feature:install -u");
+        }
+        long token = 0;
+        try {
+            try {
+                token = lock(version);
+                view.managedNode().catchUp();
+            } catch (NGridException e) {
+                override(
+                        "the cluster cannot confirm that no other node is installing a release: " + e.getMessage(),
+                        force,
+                        warnings);
+            }
+            NodeStatus status = view.statusNow();
+            int level = Math.max(status.featureLevel(), view.managedNode().featureLevel());
+            if (release.level() < level) {
+                throw refused("the cluster is at feature level " + level + ", and " + version + " supports only level "
+                        + release.level() + ", so it could neither open the data nor join");
+            }
+            whyNeeded(status, view.reports())
+                    .ifPresent(reason -> override("the cluster cannot spare this node: " + reason, force, warnings));
+            return token;
+        } catch (RuntimeException e) {
+            release(token, e);
+            throw e;
+        }
+    }
+
+    /** Releases the lock after a failure. */
+    void release(long token, Exception failure) {
+        try {
+            if (token != 0) {
+                view.endInstallation(token);
+            }
+        } catch (NGridException e) { // this node's next installation takes the lock over
+            failure.addSuppressed(e);
+        }
+    }
+
+    private long lock(String version) {
+        view.managedNode().catchUp();
+        holder().filter(this::isAbandoned).ifPresent(lock -> view.endInstallation(lock.token()));
+        long token = view.beginInstallation(version);
+        if (token == 0) {
+            throw refused(holder().map(LockView::node).orElse("another node")
+                    + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
+                    + LockView.INSTALLATION);
+        }
+        return token;
+    }
+
+    private Optional<LockView> holder() {
+        return view.locks().stream()
+                .filter(lock -> lock.name().equals(LockView.INSTALLATION))
+                .findAny();
+    }
+
+    /** No installer runs on this node, as the caller has checked. A node that has been downgraded to 1.5 cannot release its lock. */
+    private boolean isAbandoned(LockView lock) {
+        NodeStatus status = view.status();
+        return lock.broken()
+                || lock.node().equals(status.node().value())
+                || status.peers().stream()
+                        .anyMatch(peer -> peer.node().value().equals(lock.node())
+                                && peer.version().startsWith("1.5."));
+    }
+
+    /** Why writes would stop while this node restarts, if they would. */
+    private static Optional<String> whyNeeded(NodeStatus status, List<NodeReport> reports) {
+        if (!status.voters().contains(status.node())) {
+            return Optional.empty();
+        }
+        List<String> behind = status.peers().stream()
+                .filter(peer -> peer.connected() && peer.voter())
+                .map(peer -> peer.node().value())
+                .filter(peer -> reports.stream()
+                        .anyMatch(report -> report.node().equals(peer) && report.lagEntries() > MAX_LAG_ENTRIES))
+                .toList();
+        int spare = status.quorums().mayFail();
+        if (spare > behind.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                spare == 0
+                        ? status.quorums().heard() + " of " + status.voters().size()
+                                + " voters are available, and none of them may fail"
+                        : String.join(", ", behind) + " must catch up first");
+    }
+
+    private static void override(String obstacle, boolean force, Consumer<String> warnings) {
+        if (!force) {
+            throw refused(obstacle + ". To accept that calls wait or time out until it is back, add --force");
+        }
+        warnings.accept(obstacle);
+    }
+
+    static IllegalStateException refused(String reason) {
+        return new IllegalStateException("nothing was installed: " + reason);
+    }
+}

@@ -1,0 +1,230 @@
+package io.ngrid.management.service;
+
+import static io.ngrid.management.service.InstallationGuard.refused;
+
+import io.ngrid.api.DistributedLock;
+import io.ngrid.api.NGridException;
+import io.ngrid.api.NodeState;
+import io.ngrid.management.installer.InstallerActivator;
+import io.ngrid.management.installer.Plan;
+import io.ngrid.management.installer.Progress;
+import io.ngrid.spi.settings.Value;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.NodeView;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.Constants;
+
+/** Starts the installer of a release in Karaf, and ends its installation afterwards. The two may happen in different releases. */
+final class Installations {
+    static final String ACTION = "release-install";
+
+    private static final String LOCATION = "ngrid-installer";
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(20);
+
+    private final NodeView view;
+    private final @Nullable BundleContext karaf;
+
+    /** The context is null outside Karaf. */
+    Installations(NodeView view, @Nullable BundleContext karaf) {
+        this.view = view;
+        this.karaf = karaf;
+    }
+
+    private static Path directory(BundleContext context) {
+        return Path.of(context.getProperty("karaf.data"), Plan.DIRECTORY);
+    }
+
+    /** See {@link io.ngrid.spi.admin.ClusterOperations#installRelease}. */
+    synchronized Path start(Path kar, boolean force, @Nullable String timeout, Actor actor) {
+        long timeoutMillis = timeout == null ? Plan.DEFAULT_TIMEOUT_MILLIS : millis(timeout);
+        BundleContext context = karaf;
+        if (context == null) {
+            throw refused("this node does not run in Karaf");
+        }
+        if (Files.exists(Path.of(context.getProperty("karaf.base"), "ngrid-run.lock"))) {
+            throw refused(
+                    "ngrid-run would revert the release at the next start; replace its image or installation instead");
+        }
+        Bundle installer = context.getBundle(LOCATION);
+        if (installer != null && installer.getState() == Bundle.ACTIVE) {
+            throw refused("an installation is running on this node; its progress is in "
+                    + new Progress(directory(context)).file());
+        }
+        if (!Files.isRegularFile(kar)) {
+            throw new IllegalArgumentException(
+                    "nothing was installed: " + kar.toAbsolutePath() + " is not a file on the node's machine");
+        }
+        Plan plan = new Plan(directory(context))
+                .with(Plan.PREVIOUS_VERSION, view.status().version())
+                .with(Plan.TIMEOUT_MILLIS, timeoutMillis)
+                .with(Plan.LOCKED_UNTIL_MILLIS, System.currentTimeMillis() + DistributedLock.MAX_LEASE.toMillis())
+                .with(Plan.USER, actor.user())
+                .with(Plan.CHANNEL, actor.channel().name());
+        try {
+            return start(context, kar, plan, force);
+        } catch (RuntimeException e) {
+            try {
+                plan.delete();
+            } catch (IOException cleanup) {
+                e.addSuppressed(cleanup);
+            }
+            throw e;
+        }
+    }
+
+    private static long millis(String timeout) {
+        try {
+            Duration time = Value.DURATION.reader().apply(timeout);
+            if (time.toSeconds() >= 1 && time.compareTo(MAX_TIMEOUT) <= 0) {
+                return time.toMillis();
+            }
+        } catch (IllegalArgumentException e) {
+            // reported like a value outside the range
+        }
+        throw new IllegalArgumentException(
+                "nothing was installed: the timeout must be a number with a unit, from 1s to 20m");
+    }
+
+    private Path start(BundleContext context, Path kar, Plan plan, boolean force) {
+        ReleaseArchive release = copy(kar, plan);
+        InstallationGuard guard = new InstallationGuard(view);
+        List<String> warnings = new ArrayList<>();
+        long token = guard.admit(release, force, warnings::add);
+        Progress progress = new Progress(directory(context));
+        try {
+            Files.deleteIfExists(progress.file());
+            progress.step("Replacing " + view.status().version() + " with " + release.version() + " from "
+                    + kar.toAbsolutePath());
+            warnings.forEach(progress::warn);
+            plan.with(Plan.TOKEN, token).save();
+            transferLeadership(progress);
+            launch(context);
+            return progress.file();
+        } catch (IOException | BundleException | UncheckedIOException e) {
+            guard.release(token, e);
+            IllegalStateException failure =
+                    refused("cannot start the installer, which needs Karaf's feature kar: " + e);
+            progress.finish(false, String.valueOf(failure.getMessage()));
+            throw failure;
+        }
+    }
+
+    /** Validates a copy, because the original may still be uploading. */
+    private static ReleaseArchive copy(Path kar, Plan plan) {
+        try {
+            Path copy = plan.kar();
+            Files.createDirectories(copy.getParent());
+            Files.copy(kar, copy, StandardCopyOption.REPLACE_EXISTING);
+            ReleaseArchive release = ReleaseArchive.read(copy);
+            Files.move(copy, plan.with(Plan.VERSION, release.version()).kar(), StandardCopyOption.REPLACE_EXISTING);
+            return release;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "nothing was installed: cannot use " + kar.toAbsolutePath() + ": "
+                            + (e.getClass() == IOException.class
+                                    ? e.getMessage()
+                                    : e + "; check the file, or download it again"),
+                    e);
+        }
+    }
+
+    private void transferLeadership(Progress progress) {
+        if (view.status().state() == NodeState.LEADER && view.status().voters().size() > 1) {
+            try {
+                progress.step("Transferred the leadership to "
+                        + view.transferLeadership(null).leader());
+            } catch (IllegalStateException | NGridException e) {
+                progress.warn("calls will wait for an election, because the leadership was not transferred: "
+                        + e.getMessage());
+            }
+        }
+    }
+
+    private static void launch(BundleContext context) throws IOException, BundleException {
+        Bundle stopped = context.getBundle(LOCATION);
+        if (stopped != null) {
+            stopped.uninstall();
+        }
+        Bundle installer =
+                context.installBundle(LOCATION, new ByteArrayInputStream(installerBundle(context.getBundle())));
+        try {
+            installer.start();
+        } catch (BundleException e) {
+            installer.uninstall();
+            throw e;
+        }
+    }
+
+    /** Copies the installer's package from this bundle. */
+    private static byte[] installerBundle(Bundle source) throws IOException {
+        Manifest manifest = new Manifest();
+        Attributes headers = manifest.getMainAttributes();
+        headers.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        headers.putValue(Constants.BUNDLE_MANIFESTVERSION, "2");
+        headers.putValue(Constants.BUNDLE_SYMBOLICNAME, "io.ngrid.installer");
+        headers.putValue(Constants.BUNDLE_NAME, "NGrid :: Installer");
+        headers.putValue(Constants.BUNDLE_ACTIVATOR, InstallerActivator.class.getName());
+        headers.putValue(
+                Constants.IMPORT_PACKAGE,
+                "javax.management,org.apache.karaf.features,org.apache.karaf.kar,org.osgi.framework,org.osgi.util.tracker,org.slf4j");
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        try (JarOutputStream jar = new JarOutputStream(content, manifest)) {
+            for (URL entry : Collections.list(
+                    source.findEntries(Plan.class.getPackageName().replace('.', '/'), "*.class", false))) {
+                jar.putNextEntry(new JarEntry(entry.getPath().substring(1)));
+                try (InputStream in = entry.openStream()) {
+                    in.transferTo(jar);
+                }
+            }
+        }
+        return content.toByteArray();
+    }
+
+    /** Audits the result in a finished plan, and releases its lock. */
+    void finished(Map<String, String> plan) {
+        view.audit(
+                new Actor(
+                        plan.getOrDefault(Plan.USER, ""),
+                        Actor.Channel.valueOf(plan.getOrDefault(Plan.CHANNEL, "SHELL"))),
+                ACTION,
+                view.status().node().value(),
+                Boolean.parseBoolean(plan.get(Plan.SUCCEEDED)),
+                plan.getOrDefault(Plan.RESULT, ""));
+        long token = Long.parseLong(plan.getOrDefault(Plan.TOKEN, "0"));
+        if (token != 0) {
+            view.endInstallation(token);
+        }
+    }
+
+    List<String> progress() {
+        try {
+            return karaf == null ? List.of() : Files.readAllLines(new Progress(directory(karaf)).file());
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read the progress of the installation: " + e, e);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.ngrid.management.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * A KAR that has been checked to be a complete release of NGrid.
+ *
+ * @param level the highest feature level that the release supports
+ */
+record ReleaseArchive(String version, int level) {
+    private static final Pattern FEATURES =
+            Pattern.compile("repository/io/ngrid/ngrid-features/([0-9][\\w.-]*)/ngrid-features-\\1-features\\.xml");
+    private static final Pattern ARTIFACT =
+            Pattern.compile("mvn:io\\.ngrid/(?!ngrid-example)([\\w-]+)/([\\w.-]+)(?:/(\\w+)/([\\w-]+))?");
+    private static final String LEVELS = "io.ngrid.spi.FeatureLevel";
+
+    /** Throws {@link IOException} with what is wrong. */
+    static ReleaseArchive read(Path file) throws IOException {
+        try (JarFile kar = new JarFile(file.toFile(), false)) {
+            for (ZipEntry entry : Collections.list(kar.entries())) {
+                verify(kar, entry);
+            }
+            List<MatchResult> repositories = kar.stream()
+                    .flatMap(entry -> FEATURES.matcher(entry.getName()).results())
+                    .toList();
+            Manifest manifest = kar.getManifest();
+            if (repositories.size() != 1
+                    || manifest == null
+                    || !"false".equals(manifest.getMainAttributes().getValue("Karaf-Feature-Start"))) {
+                throw new IOException("it is not the KAR of one NGrid release, such as ngrid-features-1.6.0.kar");
+            }
+            String version = repositories.get(0).group(1);
+            String features = new String(content(kar, repositories.get(0).group()), UTF_8);
+            for (MatchResult artifact : ARTIFACT.matcher(features).results().toList()) {
+                String suffix = artifact.group(3) == null ? ".jar" : "-" + artifact.group(4) + "." + artifact.group(3);
+                entry(kar, path(artifact.group(1), artifact.group(2), suffix));
+            }
+            return new ReleaseArchive(version, level(content(kar, path("ngrid-spi", version, ".jar"))));
+        }
+    }
+
+    private static String path(String artifact, String version, String suffix) {
+        return "repository/io/ngrid/" + artifact + "/" + version + "/" + artifact + "-" + version + suffix;
+    }
+
+    private static void verify(JarFile kar, ZipEntry entry) throws IOException {
+        try (CheckedInputStream in = new CheckedInputStream(kar.getInputStream(entry), new CRC32())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            if (in.getChecksum().getValue() != entry.getCrc()) {
+                throw new IOException(entry.getName() + " has a wrong checksum");
+            }
+        }
+    }
+
+    private static ZipEntry entry(JarFile kar, String name) throws IOException {
+        ZipEntry entry = kar.getEntry(name);
+        if (entry == null) {
+            throw new IOException(name + " is missing");
+        }
+        return entry;
+    }
+
+    private static byte[] content(JarFile kar, String name) throws IOException {
+        try (InputStream in = kar.getInputStream(entry(kar, name))) {
+            return in.readAllBytes();
+        }
+    }
+
+    /** Reads the constant that the release itself uses. That also shows whether this JVM can load its classes. */
+    private static int level(byte[] spi) throws IOException {
+        try (ZipInputStream jar = new ZipInputStream(new ByteArrayInputStream(spi))) {
+            for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+                if (entry.getName().equals(LEVELS.replace('.', '/') + ".class")) {
+                    return new SingleClass()
+                            .define(jar.readAllBytes())
+                            .getField("LATEST")
+                            .getInt(null);
+                }
+            }
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw new IOException("this JVM cannot load its classes: " + e, e);
+        }
+        throw new IOException("its bundle ngrid-spi names no feature level");
+    }
+
+    private static final class SingleClass extends ClassLoader {
+        SingleClass() {
+            super(null);
+        }
+
+        Class<?> define(byte[] content) {
+            return defineClass(LEVELS, content, 0, content.length);
+        }
+    }
+}
