@@ -38,6 +38,7 @@
     <!-- The bundles that consumers import are versioned separately, because a new api jar restarts every consumer. -->
     <ngrid.api.version>1.8.0</ngrid.api.version>
     <ngrid.services.version>1.8.0</ngrid.services.version>
+    <ngrid.jms.version>1.6.0</ngrid.jms.version>
     <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
 
     <!-- Runtime -->
@@ -200,12 +201,12 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-jms</artifactId>
-        <version>${project.parent.version}</version>
+        <version>${ngrid.jms.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-jakarta-jms</artifactId>
-        <version>${project.parent.version}</version>
+        <version>${ngrid.jms.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>

@@ -133,6 +133,28 @@
       <artifactId>osgi.core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- StableBundlesTest compiles with these. Another version of the compiler changes its digests. -->
+    <dependency>
+      <groupId>org.eclipse.jdt</groupId>
+      <artifactId>ecj</artifactId>
+      <version>3.40.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.annotation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.component</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.metatype.annotations</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Used by the examples of the manual. -->
     <dependency>
       <groupId>org.osgi</groupId>

@@ -37,8 +37,8 @@
     <publish module="json"/>
     <publish module="console"/>
     <publish module="amqp"/>
-    <publish module="jms"/>
-    <publish module="jakarta-jms"/>
+    <publish module="jms" version="${ngrid.jms.version}"/>
+    <publish module="jakarta-jms" version="${ngrid.jms.version}"/>
     <publish module="jms-client"/>
     <publish module="jakarta-jms-client"/>
     <publish module="ngrid" artifact="ngrid"/>

@@ -50,14 +50,14 @@
     </conditional>
     <conditional>
       <condition>ngrid-jms</condition>
-      <bundle>mvn:io.ngrid/ngrid-jms/${project.version}</bundle>
+      <bundle>mvn:io.ngrid/ngrid-jms/${ngrid.jms.version}</bundle>
       <!-- Outside a conditional, Karaf would prefer the export of version 1.1 to the container's API. -->
-      <bundle>mvn:io.ngrid/ngrid-jms/${project.version}/jar/api</bundle>
-      <bundle>mvn:io.ngrid/ngrid-jms/${project.version}/jar/api11</bundle>
+      <bundle>mvn:io.ngrid/ngrid-jms/${ngrid.jms.version}/jar/api</bundle>
+      <bundle>mvn:io.ngrid/ngrid-jms/${ngrid.jms.version}/jar/api11</bundle>
     </conditional>
     <conditional>
       <condition>ngrid-jakarta-jms</condition>
-      <bundle>mvn:io.ngrid/ngrid-jakarta-jms/${project.version}</bundle>
+      <bundle>mvn:io.ngrid/ngrid-jakarta-jms/${ngrid.jms.version}</bundle>
     </conditional>
   </feature>
 

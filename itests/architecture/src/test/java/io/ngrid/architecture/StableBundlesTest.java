@@ -1,73 +1,156 @@
 package io.ngrid.architecture;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A new version of these bundles restarts every consumer, and Karaf keeps the old code of an unchanged version. So their versions must
- * rise when their sources change, and only then.
+ * A new version of these bundles restarts applications, and Karaf keeps the old code of an unchanged version. So their versions must rise
+ * when their classes, resources or libraries change, and only then.
  */
 class StableBundlesTest {
     private static final Path BUNDLES = Path.of("../../bundles");
 
+    @TempDir
+    private Path directory;
+
+    /** The bundle {@code jms} is derived from {@code jakarta-jms}, so the last column has only what differs. */
     @ParameterizedTest
     @CsvSource({
-        "kryo, kryo/src/main kryo/bnd.bnd",
-        "api, api/src/main",
-        "services, services/src/main services/bnd.bnd spi/src/main/java/io/ngrid/spi/callback spi/src/main/java/io/ngrid/spi/settings"
+        "kryo, kryo, kryo/bnd.bnd",
+        "api, api, ''",
+        "services, services, services/bnd.bnd",
+        "jms, jakarta-jms, jakarta-jms/bnd.bnd jms/bnd.bnd jms/src/main/manifests/api.MF jms/src/main/manifests/api11.MF"
     })
-    void theVersionFollowsTheSources(String bundle, String sources) throws IOException, NoSuchAlgorithmException {
+    void theVersionFollowsTheContent(String bundle, String module, String instructions) throws Exception {
         List<String> recorded = Files.readAllLines(BUNDLES.resolve("versions.txt")).stream()
                 .filter(line -> line.startsWith(bundle + " "))
                 .toList();
+        String version = value(BUNDLES.resolve(bundle + "/pom.xml"), "(?s)</parent>.*?<version>");
 
+        assertThat(value(BUNDLES.resolve(module + "/pom.xml"), "(?s)</parent>.*?<version>"))
+                .isEqualTo(version);
         assertThat(recorded)
                 .as("bundles/versions.txt must end with this line for %s; see docs/internals/releasing.md", bundle)
-                .endsWith(bundle + " " + version(bundle) + " " + digest(sources));
+                .endsWith(bundle + " " + version + " " + digest(module, instructions));
         assertThat(recorded.stream().map(line -> line.split(" ", -1)[1]))
-                .as("changed sources need a new version")
+                .as("changed content needs a new version")
                 .doesNotHaveDuplicates();
-        // Kryo's version rises with the library, which is not among its sources.
-        if (!bundle.equals("kryo")) {
-            assertThat(recorded.stream().map(line -> line.split(" ", -1)[2]))
-                    .as("unchanged sources keep their version")
-                    .doesNotHaveDuplicates();
+        if (recorded.size() > 1) {
+            assertThat(recorded.get(recorded.size() - 2).split(" ", -1)[2])
+                    .as("unchanged content keeps its version")
+                    .isNotEqualTo(recorded.get(recorded.size() - 1).split(" ", -1)[2]);
         }
     }
 
-    private static String version(String bundle) throws IOException {
-        Matcher version = Pattern.compile("(?s)</parent>.*?<version>(.*?)</version>")
-                .matcher(Files.readString(BUNDLES.resolve(bundle).resolve("pom.xml")));
-        assertThat(version.find()).isTrue();
-        return version.group(1);
+    @Test
+    void onlyCodeChangesTheClasses() throws IOException {
+        String original = classesOf("class A { int f() { int x = 1; return x; } }");
+
+        assertThat(classesOf("/** Doc. */\nclass A {\n  // why\n  int f() {\n int y = 1;\n return y; } }"))
+                .isEqualTo(original);
+        assertThat(classesOf("class A { int f() { int x = 2; return x; } }")).isNotEqualTo(original);
     }
 
-    private static String digest(String sources) throws IOException, NoSuchAlgorithmException {
-        MessageDigest digest = MessageDigest.getInstance("SHA-256");
-        for (String source : sources.split(" ", -1)) {
-            try (Stream<Path> files = Files.walk(BUNDLES.resolve(source))) {
-                // Skips files that editors and file managers create.
-                for (Path file : files.filter(
-                                path -> path.getFileName().toString().matches("[^.].*\\.(java|bnd|txt|xml|properties)"))
-                        .sorted()
-                        .toList()) {
-                    digest.update(Files.readString(file).replace("\r", "").getBytes(UTF_8));
-                }
+    private String classesOf(String source) throws IOException {
+        return compile(List.of(Files.writeString(directory.resolve("A.java"), source)));
+    }
+
+    private static String value(Path pom, String before) throws IOException {
+        Matcher value = Pattern.compile(before + "(.*?)<").matcher(Files.readString(pom));
+        assertThat(value.find()).as("%s in %s", before, pom).isTrue();
+        return value.group(1);
+    }
+
+    /** The manifest is left out, because it has the version. The classes and the instructions determine the rest of it. */
+    private String digest(String module, String instructions) throws IOException, NoSuchAlgorithmException {
+        Path built = BUNDLES.resolve(module + "/target/classes");
+        StringBuilder content = new StringBuilder();
+        Set<Path> sources = new TreeSet<>();
+        for (Path file : files(built)) {
+            String name = built.relativize(file).toString();
+            Optional<Path> source = name.endsWith(".class") ? source(module, name) : Optional.empty();
+            source.ifPresent(sources::add);
+            if (source.isEmpty() && !name.equals("META-INF/MANIFEST.MF")) {
+                content.append(name).append(read(file).replace("\r", ""));
             }
         }
-        return HexFormat.of().formatHex(digest.digest(), 0, 8);
+        for (String file : instructions.split(" ", -1)) {
+            if (!file.isEmpty()) {
+                content.append(read(BUNDLES.resolve(file)).replaceAll("(?m)^#.*|\\s", ""));
+            }
+        }
+        if (module.endsWith("jms")) {
+            content.append(value(BUNDLES.resolve("../pom.xml"), "<qpid-jms.javax.version>"))
+                    .append(value(BUNDLES.resolve("../pom.xml"), "<pooled-jms.javax.version>"));
+        }
+        content.append(sources.isEmpty() ? "" : compile(sources));
+        byte[] digest =
+                MessageDigest.getInstance("SHA-256").digest(content.toString().getBytes(ISO_8859_1));
+        return HexFormat.of().formatHex(digest, 0, 8);
+    }
+
+    /** Empty for a class that is copied from a library. */
+    private static Optional<Path> source(String module, String name) {
+        return Stream.of(module, "spi", "jakarta-jms-client")
+                .map(root ->
+                        BUNDLES.resolve(root + "/src/main/java/" + name.replaceFirst("(\\$.*)?\\.class$", ".java")))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** The output of javac has line numbers, and differs between JDKs. So a fixed compiler translates the sources again. */
+    private String compile(Collection<Path> sources) throws IOException {
+        Path classes = Files.createTempDirectory(directory, "classes");
+        List<String> arguments =
+                new ArrayList<>(List.of("--release", "17", "-g:none", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
+        arguments.addAll(List.of("-d", classes.toString(), "-cp", System.getProperty("java.class.path")));
+        sources.forEach(source -> arguments.add(source.toString()));
+        StringWriter messages = new StringWriter();
+        PrintWriter out = new PrintWriter(messages);
+        assertThat(BatchCompiler.compile(arguments.toArray(String[]::new), out, out, null))
+                .as(messages::toString)
+                .isTrue();
+        StringBuilder content = new StringBuilder();
+        for (Path file : files(classes)) {
+            content.append(read(file));
+        }
+        return content.toString();
+    }
+
+    /** Skips files that editors and file managers create. */
+    private static List<Path> files(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> Files.isRegularFile(file)
+                            && !file.getFileName().toString().startsWith("."))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.readString(file, ISO_8859_1);
     }
 }
