@@ -70,12 +70,6 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-testing</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-management</artifactId>
       <scope>test</scope>
     </dependency>

@@ -35,6 +35,29 @@
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-nqueue-storage</artifactId>
     </dependency>
+    <!-- Optional, so that a test without JMS gets no Netty. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-amqp</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>qpid-jms-client</artifactId>
+      <version>${qpid-jms.jakarta.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

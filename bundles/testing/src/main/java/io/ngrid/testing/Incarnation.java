@@ -10,19 +10,31 @@ import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** A test's node from one start to the next stop. */
 final class Incarnation {
@@ -32,9 +44,15 @@ final class Incarnation {
     /** Independent of {@code operation.timeout}, which a test may set very low. */
     private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Shorter than the shortest lease of the AMQP server. */
+    private static final long SAFE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final NodeInternals internals;
     private final GridClient client;
     private final ManualTime time;
+
+    /** The number of proposals that the result of the latest {@link #sync} is known to include. */
+    private volatile long synced;
 
     /** Starts the node, and waits until it serves. */
     Incarnation(NGridConfig config, HeapDisk disk, ManualTime time) {
@@ -74,6 +92,7 @@ final class Incarnation {
     GridState sync() {
         GridState state;
         do { // one entry processes a limited number of deadlines
+            synced = time.proposals() + 1;
             write(new CatalogAction.RenewTemporary(List.of(), 1)); // changes nothing
             node().catchUp();
             state = state();
@@ -85,9 +104,10 @@ final class Incarnation {
      * Advances log time while the workers are paused, so that their leases do not expire by chance. It stops at each
      * deadline, so that an element is ready between the end of its delay and the end of its TTL, for example.
      *
+     * @param timeout the real time that workers get at a stop
      * @param betweenSteps throws to end the advance early
      */
-    void advance(long nanos, Runnable betweenSteps) {
+    void advance(long nanos, Duration timeout, Runnable betweenSteps) {
         boolean drains = Delivery.current().isEmpty(); // a handler would wait for itself
         try {
             if (drains) {
@@ -95,15 +115,10 @@ final class Incarnation {
             }
             GridState state = sync();
             for (long left = nanos; left > 0; ) {
-                long covered = Math.min(left, MAX_STEP_NANOS);
-                List<Action> renewals = renewals(state, covered);
-                renewals.forEach(this::write);
-                long step = renewals.isEmpty() ? left : covered;
-                if (drains) { // a running worker would receive at each stop, and lose the lease in the next step
-                    step = Math.min(step, nanosToNextDeadline());
+                if (drains) {
+                    state = handleExpiring(state, left, timeout, betweenSteps);
                 }
-                time.add(step);
-                left -= step;
+                left -= step(state, left, drains);
                 state = sync();
                 if (left > 0) {
                     betweenSteps.run();
@@ -114,6 +129,96 @@ final class Incarnation {
                 internals.workers().resume();
             }
         }
+    }
+
+    /** Renews what has a living owner, and adds time. Returns how much. */
+    private long step(GridState before, long left, boolean stops) {
+        long covered = Math.min(left, MAX_STEP_NANOS);
+        List<Action> renewals = renewals(before, covered);
+        renewals.addAll(clientRenewals(before, covered));
+        renewals.stream()
+                .map(action -> ClusterCalls.writeInternal(client, action, TIMEOUT_NANOS, response -> true))
+                .toList()
+                .forEach(CompletableFuture::join);
+        GridState state = renewals.isEmpty() ? before : sync();
+        long step = renewals.isEmpty() && clientRenewals(state, left).isEmpty() ? left : covered;
+        if (!stops) { // a running worker would receive at each stop, and lose the lease in the next step
+            time.add(step);
+            return step;
+        }
+        step = Math.min(step, nanosToNextDeadline());
+        // The AMQP server is not paused. If it has just leased a message, that lease must outlast the step.
+        if (!clientRenewals(state, covered).isEmpty() || !time.addIfAt(synced, step)) {
+            step = Math.min(step, SAFE_STEP_NANOS);
+            time.add(step);
+        }
+        return step;
+    }
+
+    /** Lets the workers empty the queues in which a ready element could expire in the rest of the advance. */
+    private GridState handleExpiring(GridState before, long left, Duration timeout, Runnable check) {
+        Map<String, Long> receipts = new HashMap<>();
+        for (String name : internals.workers().queues()) {
+            QueueState queue = before.queue(name);
+            if (queue != null && !queue.isPaused() && queue.available() > 0 && expiresBy(queue, before.time() + left)) {
+                receipts.put(name, queue.totals().receipts());
+            }
+        }
+        if (receipts.isEmpty()) {
+            return before;
+        }
+        internals.workers().resume();
+        long start = System.nanoTime();
+        while (!receipts.isEmpty()) {
+            if (Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) > 0) {
+                throw new AssertionError("elements of " + receipts.keySet()
+                        + " would expire in this advance, and the workers have not" + " handled them in "
+                        + timeout.toMillis() + " ms of real time; close the workers first, or call setRunTimeout");
+            }
+            check.run();
+            LockSupport.parkNanos(ListenerRun.CHECK_NANOS);
+            GridState state = state();
+            receipts.keySet().retainAll(internals.workers().queues());
+            receipts.entrySet().removeIf(entry -> isIdle(state.queue(entry.getKey()), entry.getValue()));
+        }
+        internals.workers().drain();
+        return sync();
+    }
+
+    private static boolean expiresBy(QueueState queue, long logTime) {
+        long next = queue.nextToExpire();
+        return queue.firstExpired(logTime) != Long.MAX_VALUE
+                || (next != Long.MAX_VALUE && queue.expiry(next) <= logTime);
+    }
+
+    /** Ignores the deliveries of clients, and those up to a receipt, which the test itself may hold. */
+    static boolean isIdle(@Nullable QueueState queue, long earlierReceipts) {
+        if (queue == null) {
+            return true;
+        }
+        for (Iterator<RecordedElement> leases = queue.leasesFrom(0); leases.hasNext(); ) {
+            DeliveryRecord lease = leases.next().record();
+            if (lease.receipt() > earlierReceipts && !lease.lastError().forClient()) {
+                return false;
+            }
+        }
+        return queue.available() == 0;
+    }
+
+    /** The renewals that the AMQP server would send for the messages of its clients during a step. */
+    private static List<Action> clientRenewals(GridState state, long step) {
+        List<Action> renewals = new ArrayList<>();
+        for (QueueState queue : state.queues().values()) {
+            queue.leasesFrom(0).forEachRemaining(lease -> {
+                DeliveryRecord record = lease.record();
+                if (record.lastError().forClient() && record.deadline() <= state.time() + step) {
+                    DeliveryRef delivery = new DeliveryRef(
+                            queue.settings().name(), queue.created(), lease.sequence(), record.receipt());
+                    renewals.add(new DeliveryAction.Extend(delivery, DeliveryAction.MAX_LEASE_NANOS));
+                }
+            });
+        }
+        return renewals;
     }
 
     private long nanosToNextDeadline() {

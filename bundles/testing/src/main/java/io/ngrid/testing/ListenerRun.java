@@ -12,11 +12,9 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.node.state.queue.RecordedElement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +35,7 @@ final class ListenerRun<E> implements DeliveryListener<E> {
             "if the listener always offers another element, alternate advance and runUntilIdle";
 
     private static final int MAX_CAUSES = 100;
-    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** A longer gap between two checks counts as this much, so that a breakpoint does not use up the timeout. */
     private static final long MAX_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -120,8 +118,8 @@ final class ListenerRun<E> implements DeliveryListener<E> {
                 // A handler can settle its element and then offer another, so none may run during the check.
                 long before = calls.get();
                 idle = running.isEmpty()
-                        && isIdle(node.state(), earlierReceipts)
-                        && isIdle(node.sync(), earlierReceipts)
+                        && Incarnation.isIdle(queueIn(node.state()), earlierReceipts)
+                        && Incarnation.isIdle(queueIn(node.sync()), earlierReceipts)
                         && calls.get() == before;
                 checkMayContinue();
                 if (!idle && failedDecodeProbes() > earlierProbes) {
@@ -153,23 +151,9 @@ final class ListenerRun<E> implements DeliveryListener<E> {
                 if (nanos > time.remaining().toNanos()) {
                     throw error("does not become empty within the limit of 100 years; " + PERIODIC_HINT);
                 }
-                node.advance(nanos, this::checkMayContinue);
+                node.advance(nanos, timeout, this::checkMayContinue);
             }
         }
-    }
-
-    /** Ignores the deliveries that were in flight before the run, which the test itself may hold. */
-    private boolean isIdle(GridState state, long earlierReceipts) {
-        QueueState current = queueIn(state);
-        if (current.available() > 0) {
-            return false;
-        }
-        for (Iterator<RecordedElement> leases = current.leasesFrom(0); leases.hasNext(); ) {
-            if (leases.next().record().receipt() > earlierReceipts) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private QueueState queueIn(GridState state) {

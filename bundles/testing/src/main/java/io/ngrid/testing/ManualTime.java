@@ -34,6 +34,8 @@ final class ManualTime implements ReplicationFactory, InstantSource {
     private final Instant origin = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final AtomicLong nanos = new AtomicLong();
 
+    private long proposals; // guarded by this
+
     long nanos() {
         return nanos.get();
     }
@@ -46,6 +48,24 @@ final class ManualTime implements ReplicationFactory, InstantSource {
     /** The state sees the new time with the next entry. */
     void add(long step) {
         nanos.addAndGet(step);
+    }
+
+    /** The number of entries that have been proposed for calls. */
+    synchronized long proposals() {
+        return proposals;
+    }
+
+    /** Adds the step unless further entries have been proposed, which could have granted leases. */
+    synchronized boolean addIfAt(long expectedProposals, long step) {
+        if (proposals == expectedProposals) {
+            add(step);
+        }
+        return proposals == expectedProposals;
+    }
+
+    private synchronized long propose(int entries) {
+        proposals += entries;
+        return nanos();
     }
 
     @Override
@@ -82,6 +102,8 @@ final class ManualTime implements ReplicationFactory, InstantSource {
                 EpochStart start = lead.start();
                 EpochStart planned = start == null ? null : new EpochStart(start.timeline(), 0, true);
                 return core.handle(new ReplicationEvent.Lead(lead.epoch(), nanos(), planned), nanos());
+            } else if (event instanceof ReplicationEvent.Proposed proposed) {
+                return core.handle(event, propose(proposed.proposals().size()));
             } else if (event instanceof ReplicationEvent.Follow) {
                 leads = false;
             } else if (event instanceof ReplicationEvent.DeadlineSet set) {

@@ -13,15 +13,17 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.loop.NodeOptions;
+import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single-node cluster for tests. It runs the production log, storage format, state machine and workers, but keeps its
- * files in the heap and opens no port.
+ * files in the heap and opens no port, except for {@link #connectionFactory}.
  *
  * <p>The cluster's time stands still until {@link #advance} or {@link #runUntilEmpty} moves it. It governs delays,
  * retries, TTLs, leases and deduplication windows. Waits, such as that of {@code poll(timeout)}, take real time.
@@ -42,12 +44,14 @@ public final class TestNode implements AutoCloseable {
     private volatile Duration runTimeout = Duration.ofMinutes(1);
     private volatile boolean closed;
 
+    private @Nullable LocalServer server; // guarded by lifecycle
+
     private TestNode(NGridConfig config) {
         this.config = config;
         current = new Incarnation(config, disk, time);
         node = Reopening.node(() -> current.node());
         // No lease would expire in the grace period after the election [Q8].
-        current.advance(current.state().expiry().leaseGrace().end(), () -> {});
+        current.advance(current.state().expiry().leaseGrace().end(), runTimeout, () -> {});
     }
 
     /** Starts a node with the default configuration, and returns when it serves. */
@@ -134,6 +138,36 @@ public final class TestNode implements AutoCloseable {
         return map;
     }
 
+    /**
+     * Returns a JMS connection factory for this node. The first call starts an AMQP server on a free loopback port, which accepts
+     * every user, permits everything, and stops with this node. The test needs {@code io.ngrid:ngrid-amqp}, and the client library for
+     * the type.
+     *
+     * @param type {@code ConnectionFactory.class} of {@code jakarta.jms} or {@code javax.jms}
+     * @throws IllegalStateException if a dependency is missing
+     * @since 1.6
+     */
+    public <T> T connectionFactory(Class<T> type) {
+        synchronized (lifecycle) {
+            var unused = open();
+            try {
+                Constructor<? extends T> factory = Class.forName(
+                                "io.ngrid.jms.client.NGridConnectionFactory", true, type.getClassLoader())
+                        .asSubclass(type)
+                        .getConstructor(String.class, String.class, String.class);
+                if (server == null) {
+                    server = new LocalServer(node);
+                }
+                return factory.newInstance(server.address(), "test", "test");
+            } catch (ReflectiveOperationException | ClassCastException | NoClassDefFoundError e) {
+                throw new IllegalStateException(
+                        "a " + type.getName() + " needs the dependencies io.ngrid:ngrid-amqp and io.ngrid:ngrid-"
+                                + (type.getName().startsWith("javax.") ? "" : "jakarta-") + "jms-client",
+                        e);
+            }
+        }
+    }
+
     /** A clock in UTC that moves with the cluster's time, for application code that reads the time. */
     public Clock clock() {
         return time.withZone(ZoneOffset.UTC);
@@ -143,18 +177,20 @@ public final class TestNode implements AutoCloseable {
      * Advances the cluster's time, and returns when every delay, TTL and lease that has ended has taken effect.
      *
      * <p>Running workers first get their {@code shutdownGrace} to finish their current elements, and handle no others
-     * until this method returns. Locks, singletons and temporary queues stay with their owners. The lease of a delivery
+     * until this method returns, except in a queue whose elements would expire meanwhile. Locks, singletons, temporary queues and the
+     * messages that JMS clients hold stay with their owners. The lease of a delivery
      * is not renewed if the test holds it, or if a listener calls this method.
      *
      * @throws IllegalArgumentException if the duration is negative, or the total would exceed 100 years
-     * @throws AssertionError if an interrupt of the thread ends the advance early
+     * @throws AssertionError if an interrupt of the thread ends the advance early, or the workers of such a queue exceed the
+     *     {@linkplain #setRunTimeout timeout}
      */
     public void advance(Duration duration) {
         if (duration.isNegative() || duration.compareTo(time.remaining()) > 0) {
             throw new IllegalArgumentException(
                     "cannot advance by " + duration + ": time moves only forward, and by at most 100 years in total");
         }
-        open().advance(duration.toNanos(), () -> {
+        open().advance(duration.toNanos(), runTimeout, () -> {
             if (Thread.currentThread().isInterrupted()) {
                 throw new AssertionError("the test was interrupted while advancing by " + duration);
             }
@@ -249,6 +285,10 @@ public final class TestNode implements AutoCloseable {
     public void close() {
         synchronized (lifecycle) {
             closed = true;
+            if (server != null) {
+                server.close();
+                server = null;
+            }
         }
         current.node().close();
         disk.erase();

@@ -17,6 +17,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.TemporaryQueue;
@@ -133,6 +134,27 @@ class TimeTest {
             await().until(() -> attempts.size() >= 200);
         }
         assertThat(attempts).hasSize(200).containsOnly(1);
+    }
+
+    @Test
+    void runningWorkerGetsElementsBeforeTheyExpire() {
+        DistributedQueue<String> brief = grid.queue(
+                QueueSettings.of("brief", "string").with(DeliverySettings.UNSET.withElementTtl(Duration.ofMinutes(30))),
+                Codecs.string());
+        List<String> handled = new CopyOnWriteArrayList<>();
+        Instant start = grid.clock().instant();
+        QueueListener<String> listener = element -> handled.add(
+                element + Duration.between(start, grid.clock().instant()).toMinutes());
+        try (QueueConsumer first = queue.consume(ConsumerSettings.DEFAULT.withPrefetch(10), listener);
+                QueueConsumer second = brief.consume(ConsumerSettings.DEFAULT, listener)) {
+            queue.offer(
+                    "a", OfferOptions.NONE.withDelay(Duration.ofMinutes(10)).withTimeToLive(Duration.ofMinutes(30)));
+            brief.offer("b", OfferOptions.NONE.withDelay(Duration.ofMinutes(20)));
+
+            grid.advance(HOUR);
+
+            assertThat(handled).containsExactly("a10", "b20");
+        }
     }
 
     @Test

@@ -229,6 +229,10 @@ public final class Consumption<E> implements QueueConsumer {
         }
     }
 
+    String queue() {
+        return queue;
+    }
+
     @Override
     public boolean isSuspended() {
         return closing.getCount() > 0 && buffer.isSuspended();

@@ -61,6 +61,19 @@ public final class Workers<O> {
     }
 
     /**
+     * Returns the queues that have a consumer which is not suspended.
+     *
+     * @return their names
+     */
+    public List<String> queues() {
+        return consumptions(owners.keySet()).stream()
+                .filter(consumption -> !consumption.isSuspended())
+                .map(Consumption::queue)
+                .distinct()
+                .toList();
+    }
+
+    /**
      * Stops receiving, releases prefetched elements and starts the grace period of running listeners. Does not wait.
      */
     public synchronized void pause() {
