@@ -19,6 +19,13 @@
     <edit>
       <file>system.properties</file>
       <operation>put</operation>
+      <key>org.apache.felix.http.require.config</key>
+      <value>true</value>
+    </edit>
+    <!-- The defaults for a configuration that omits these keys. -->
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
       <key>org.apache.felix.http.enable</key>
       <value>false</value>
     </edit>
@@ -34,6 +41,43 @@
       <operation>put</operation>
       <key>org.apache.felix.https.ssl.sni.hostCheck</key>
       <value>false</value>
+    </edit>
+    <!-- At every stop, Aries JMX ends its dispatcher because the MBean server goes, and then warns that it cannot dispatch that event. -->
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.ariesjmx.name</key>
+      <value>org.apache.aries.jmx.core</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.ariesjmx.level</key>
+      <value>WARN</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.ariesjmx.filter.stop.type</key>
+      <value>StringMatchFilter</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.ariesjmx.filter.stop.text</key>
+      <value>Task rejected for JMX Notification dispatch of event [org.osgi.framework.ServiceEvent[source=[javax.management.MBeanServer]]] - Dispatcher may have been shutdown</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.ariesjmx.filter.stop.onMatch</key>
+      <value>DENY</value>
+    </edit>
+    <edit>
+      <file>org.ops4j.pax.logging.cfg</file>
+      <operation>put</operation>
+      <key>log4j2.logger.ariesjmx.filter.stop.onMismatch</key>
+      <value>NEUTRAL</value>
     </edit>
     <!-- / redirects to the console. -->
     <edit>

@@ -104,6 +104,7 @@ public class RolesCase extends KarafTestSupport {
                 "echo ($.context bundle)",
                 "echo text > data/redirected",
                 "cat etc/users.properties",
+                "try { cat etc/users.properties } catch { echo $exception }",
                 "grep karaf etc/users.properties",
                 "grep -v -e -i etc/users.properties",
                 "echo $(<etc/users.properties)",
@@ -124,6 +125,17 @@ public class RolesCase extends KarafTestSupport {
         assertContains("ngrid-core", viewer.output("feature:info ngrid"));
         assertContains("ngrid:status", viewer.output("*:help"));
         assertEquals("1", viewer.output("log:get | grep -c INFO | wc -l").strip());
+    }
+
+    @Test
+    public void everyRoleLogsInWithoutAnErrorAndGetsHelp() throws Exception {
+        for (Ssh user : List.of(shell("viewer", "ssh"), new Ssh(getSshPort()))) {
+            LogTail log = new LogTail();
+            String shown = user.type("xterm-256color");
+            assertFalse(shown, Pattern.compile("Error|usage:").matcher(shown).find());
+            assertContains("--ready", user.output("help ngrid:check"));
+            assertEquals(List.of(), log.errors());
+        }
     }
 
     @Test

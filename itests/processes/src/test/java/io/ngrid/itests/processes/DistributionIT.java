@@ -95,13 +95,19 @@ class DistributionIT {
         karaf.edit("io.ngrid.map-prices.cfg", Map.of("NAME", "prices"));
         Path data = karaf.base().toRealPath().resolve("env default/ngrid/option/system/framework/secret");
         Path backup = karafs.directory().resolve("backup");
+        karaf.enableHttp(Ports.free(1)[0]);
 
         script("start");
         awaitShell("ngrid:queue-offer orders kept", "offered");
         awaitShell("ngrid:map-list", "prices");
         assertThat(KarafNodes.shell(karaf, "ngrid:backup " + backup + "; ngrid:tls-init certificates"))
                 .contains("node-7");
+        awaitProbe("ready", 200);
+        new ConsoleClient("http://127.0.0.1:" + karaf.httpPort() + "/ngrid/", "karaf").get("overview");
         stop();
+        assertThat(log().lines())
+                .as("the log of a healthy start, login and stop")
+                .noneMatch(line -> line.matches(".*\\| (WARN|ERROR) .*"));
 
         assertThat(script("ngrid-verify")).contains("Reading " + data, "verify: OK");
         assertThat(script("ngrid-export")).contains("Reading " + data, "kept");
