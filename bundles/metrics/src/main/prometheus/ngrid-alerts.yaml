@@ -300,7 +300,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The {{ $labels.protocol }} gateway of {{ $labels.instance }} does not accept connections as configured."
+          summary: >-
+            {{ if match "^(jms|jakarta)$" $labels.protocol }}The file of a JMS connection factory is not applied on {{ $labels.instance }}.{{ else }}The
+            {{ $labels.protocol }} gateway of {{ $labels.instance }} does not accept connections as configured.{{ end }}
           description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.
 
   # These alerts repeat the findings that no rule above covers. See docs/monitoring.md.
@@ -309,7 +311,7 @@ groups:
       - alert: NGridQueueStuck
         expr: |
           max by (job, namespace, cluster, cluster_name, code, queue) (
-            label_replace(ngrid_findings{subject="queue", code=~"key-blocked|handler-hung|retrying|stalled|codec-missing"}, "queue", "$1", "name", "(.*)")
+            label_replace(ngrid_findings{subject="queue", code=~"key-blocked|handler-hung|retrying|stalled|not-selected|codec-missing"}, "queue", "$1", "name", "(.*)")
             * on (job, namespace, cluster, instance) group_left (cluster_name) ngrid:ready_node)
         for: 1m
         keep_firing_for: 2m
@@ -340,7 +342,7 @@ groups:
               ngrid_findings{
                 code!~"forming|no-leader|writes-refused|node-degraded|node-refused|node-lagging|node-memory|disk-full|disk-low|certificate",
                 code!~"file-refused|listener-refused|gateway|subscription-full|queue-full|maps-memory|no-consumer|paused|dead-letters"}
-              unless ngrid_findings{subject="queue", code=~"key-blocked|handler-hung|retrying|stalled|codec-missing|queue-memory|queue-disk"}
+              unless ngrid_findings{subject="queue", code=~"key-blocked|handler-hung|retrying|stalled|not-selected|codec-missing|queue-memory|queue-disk"}
             ) * on (job, namespace, cluster, instance) group_left (cluster_name) ngrid:node)
         for: 3m
         annotations:

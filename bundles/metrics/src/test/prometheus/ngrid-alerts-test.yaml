@@ -484,6 +484,7 @@ tests:
     input_series:
       - {series: 'ngrid_gateway_problem{job="ngrid",instance="a",protocol="amqp"}', values: 1x40}
       - {series: 'ngrid_gateway_problem{job="ngrid",instance="b",protocol="amqp"}', values: 0x40}
+      - {series: 'ngrid_gateway_problem{job="ngrid",instance="b",protocol="jms"}', values: 1x40}
     alert_rule_test:
       - alertname: NGridGatewayProblem
         eval_time: 35m
@@ -491,6 +492,10 @@ tests:
           - exp_labels: {job: ngrid, instance: a, protocol: amqp, severity: warning}
             exp_annotations:
               summary: The amqp gateway of a does not accept connections as configured.
+              description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.
+          - exp_labels: {job: ngrid, instance: b, protocol: jms, severity: warning}
+            exp_annotations:
+              summary: The file of a JMS connection factory is not applied on b.
               description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.
 
   # Under any job name, a running cluster does not hide one that is down, however long.
@@ -591,6 +596,7 @@ tests:
       - {series: 'ngrid_node_info{job="pods",instance="a",cluster_name="shop"}', values: 1x40}
       - {series: 'ngrid_ready{job="pods",instance="a"}', values: 1x40}
       - {series: 'ngrid_findings{job="pods",instance="a",code="stalled",subject="queue",name="orders",severity="warning"}', values: 1x20 stale}
+      - {series: 'ngrid_findings{job="pods",instance="a",code="not-selected",subject="queue",name="mail",severity="warning"}', values: 1x20 stale}
       - {series: 'ngrid_findings{job="pods",instance="a",code="dead-letters",subject="queue",name="orders",severity="warning"}', values: 1x20 stale}
       - {series: 'ngrid_findings{job="pods",instance="a",code="shortage",subject="node",name="node-1",severity="critical"}', values: 1x20 stale}
       - {series: 'ngrid_findings{job="pods",instance="a",code="codec-missing",subject="topic",name="news",severity="warning"}', values: 1x20 stale}
@@ -601,6 +607,10 @@ tests:
           - exp_labels: {job: pods, cluster_name: shop, queue: orders, code: stalled, severity: warning}
             exp_annotations:
               summary: "Queue orders is stuck: stalled."
+              description: The console and ngrid:findings name the element or consumer, and what to do.
+          - exp_labels: {job: pods, cluster_name: shop, queue: mail, code: not-selected, severity: warning}
+            exp_annotations:
+              summary: "Queue mail is stuck: not-selected."
               description: The console and ngrid:findings name the element or consumer, and what to do.
       - alertname: NGridFinding
         eval_time: 15m

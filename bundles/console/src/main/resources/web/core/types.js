@@ -46,7 +46,7 @@
 
 /**
  * @typedef {{name: string, codec: string, published: number, publishedPerSecond: number, subscriptions: Queue[],
- *   fullSubscriptions: string[]}} Topic
+ *   unrouted: number, fullSubscriptions: string[]}} Topic
  */
 
 /**

@@ -7,31 +7,65 @@ import { icon } from "./icons.js";
 /** @param {Finding} finding */
 export const toneOf = (finding) => (finding.severity === "CRITICAL" ? "bad" : "warn");
 
+const MAX_UNGROUPED = 3;
+
 /**
+ * Joins many findings with the same code. Any other finding is a group of one.
  * @param {Finding[]} findings
- * @param {boolean} linked whether each has a link to the page on which it can be examined. A finding about an
- *   element always has a link to it.
+ * @returns {Finding[][]}
  */
-export function findingList(findings, linked) {
+export function groupsOf(findings) {
+  /** @type {Map<string, Finding[]>} */
+  const groups = new Map();
+  for (const finding of findings) {
+    const key = `${finding.severity} ${finding.code}`;
+    groups.set(key, [...(groups.get(key) ?? []), finding]);
+  }
+  return [...groups.values()].flatMap((all) => (all.length > MAX_UNGROUPED ? [all] : all.map((finding) => [finding])));
+}
+
+/**
+ * @param {Finding[][]} groups
+ * @param {boolean} linked whether each finding has a link to the page on which it can be examined. A finding about
+ *   an element always has a link to it.
+ */
+export function findingList(groups, linked) {
   return h(
     "ul",
     { "aria-label": "Findings" },
-    findings.map((finding) => {
-      const target = elementOf(finding) || (linked && destination(finding));
-      return h(
-        "li.finding",
-        { key: `${finding.code} ${finding.name}`, class: toneOf(finding) },
-        icon(toneOf(finding)),
-        h(
-          "div",
-          null,
-          h("span.unseen", null, finding.severity === "CRITICAL" ? "Critical: " : "Warning: "),
-          h("strong", null, finding.summary),
-          h("p.muted", null, finding.advice),
-        ),
-        target && h("a.button", { href: target.href }, target.text, h("span.unseen", null, ` ${finding.name}`)),
-      );
+    groups.map((group) => {
+      const [first, ...others] = group.map((finding) => item(finding, linked));
+      return [
+        first,
+        others.length > 0 &&
+          h(
+            "li.similar",
+            { key: `similar ${group[0]?.severity} ${group[0]?.code}` },
+            h("details", null, h("summary", null, `${others.length} similar findings`), h("ul", null, others)),
+          ),
+      ];
     }),
+  );
+}
+
+/**
+ * @param {Finding} finding
+ * @param {boolean} linked
+ */
+function item(finding, linked) {
+  const target = elementOf(finding) || (linked && destination(finding));
+  return h(
+    "li.finding",
+    { key: `${finding.code} ${finding.name}`, class: toneOf(finding) },
+    icon(toneOf(finding)),
+    h(
+      "div",
+      null,
+      h("span.unseen", null, finding.severity === "CRITICAL" ? "Critical: " : "Warning: "),
+      h("strong", null, finding.summary),
+      h("p.muted", null, finding.advice),
+    ),
+    target && h("a.button", { href: target.href }, target.text, h("span.unseen", null, ` ${finding.name}`)),
   );
 }
 
@@ -39,7 +73,8 @@ export function findingList(findings, linked) {
  * The findings about the subject of a page.
  * @param {Finding[]} findings
  */
-export const findingCard = (findings) => findings.length > 0 && h("div.card", null, findingList(findings, false));
+export const findingCard = (findings) =>
+  findings.length > 0 && h("div.card", null, findingList(groupsOf(findings), false));
 
 /**
  * The list that shows the elements that a finding is about.

@@ -3,7 +3,7 @@ import { count, plural, rate } from "../core/format.js";
 import { link } from "../core/route.js";
 import { charts } from "../parts/charts.js";
 import { EVENT_COLUMNS, eventKey } from "../parts/event-columns.js";
-import { findingList, toneOf } from "../parts/findings.js";
+import { findingList, groupsOf, toneOf } from "../parts/findings.js";
 import { icon } from "../parts/icons.js";
 import { nodeColumns } from "../parts/node-columns.js";
 import { QUEUE_COLUMNS } from "../parts/queue-columns.js";
@@ -29,20 +29,21 @@ export function overviewView(context) {
     dispose: plots.dispose,
     render(overview, stale) {
       const { findings, queues } = overview;
+      const groups = groupsOf(findings);
       return [
         h(
           "section.card",
           null,
           verdict(overview, stale),
-          findings.length > 0 && findingList(expanded ? findings : findings.slice(0, FINDINGS_SHOWN), true),
-          findings.length > FINDINGS_SHOWN &&
+          groups.length > 0 && findingList(expanded ? groups : groups.slice(0, FINDINGS_SHOWN), true),
+          groups.length > FINDINGS_SHOWN &&
             h(
               "footer",
               null,
               h(
                 "button.button.quiet",
                 { onclick: toggle, "aria-expanded": String(expanded) },
-                expanded ? "Show fewer" : `Show ${findings.length - FINDINGS_SHOWN} more`,
+                expanded ? "Show fewer" : `Show ${groups.slice(FINDINGS_SHOWN).flat().length} more`,
               ),
             ),
         ),

@@ -47,7 +47,9 @@ export function topicView(context) {
 
 /** @param {Topic} topic */
 const summary = (topic) => [
-  `${plural(topic.published, "publication")} · ${rate(topic.publishedPerSecond)}/s · codec ${topic.codec} · `,
+  `${plural(topic.published, "publication")} · `,
+  topic.unrouted > 0 && `${plural(topic.unrouted, "publication")} reached no subscription · `,
+  `${rate(topic.publishedPerSecond)}/s · codec ${topic.codec} · `,
   h("a", { href: link("events", "", { q: topic.name }) }, "events"),
 ];
 

@@ -39,6 +39,7 @@ const COLUMNS = [
       h("div.row.dense", null, h("a", { href: link("topics", topic.name) }, topic.name), topicBadges(topic)),
   },
   figure("Published", "published", (topic) => topic.published),
+  figure("Unrouted", "unrouted", (topic) => topic.unrouted),
   figure("Published/s", "rate", (topic) => topic.publishedPerSecond, rate),
   figure("Durable", "durable", (topic) => durableSubscriptions(topic).length),
   figure("Temporary", "temporary", (topic) => topic.subscriptions.filter(isTemporary).length),

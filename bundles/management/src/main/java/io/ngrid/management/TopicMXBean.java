@@ -20,6 +20,9 @@ public interface TopicMXBean {
             unit = "elements")
     long getPublished();
 
+    @Description(value = "Publications that have reached no subscription.", unit = "elements")
+    long getUnrouted();
+
     @Description(value = "Rate of publications over the last ten seconds.", unit = "elements/s")
     double getPublishedPerSecond();
 

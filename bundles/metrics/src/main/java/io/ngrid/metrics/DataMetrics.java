@@ -126,6 +126,7 @@ final class DataMetrics {
         if (counts) {
             topics.counter(
                     "topic_published", "Publications, without duplicates and refused ones.", TopicSummary::published);
+            topics.counter("topic_unrouted", "Publications that have reached no subscription.", TopicSummary::unrouted);
         }
         topics.gauge(
                 "topic_temporary_subscriptions", "Temporary subscriptions of the topic.", TopicSummary::temporaryCount);

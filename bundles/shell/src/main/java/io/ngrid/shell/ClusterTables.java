@@ -11,11 +11,47 @@ import static io.ngrid.shell.Formats.word;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.LockView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The tables of the cluster's findings, locks and events. */
 final class ClusterTables {
+    private static final int MAX_UNGROUPED = 3;
+    private static final int MAX_NAMES = 10;
+
     private ClusterTables() {}
+
+    /** Replaces many findings with one code by the first, which names the others. Those about nodes differ too much for that. */
+    static List<Finding> grouped(List<Finding> findings) {
+        Map<List<Object>, List<Finding>> groups = new LinkedHashMap<>();
+        findings.forEach(finding -> groups.computeIfAbsent(
+                        List.of(finding.severity(), finding.code(), finding.subject()), key -> new ArrayList<>())
+                .add(finding));
+        return groups.values().stream()
+                .flatMap(group -> group.size() <= MAX_UNGROUPED || group.get(0).subject() == Finding.Subject.NODE
+                        ? group.stream()
+                        : Stream.of(merged(group)))
+                .toList();
+    }
+
+    private static Finding merged(List<Finding> group) {
+        Finding first = group.get(0);
+        List<String> names =
+                group.stream().skip(1).map(Finding::name).distinct().toList();
+        String similar = " " + (group.size() - 1) + " similar findings concern "
+                + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
+                + (names.size() > MAX_NAMES ? " and others." : ".");
+        return new Finding(
+                first.severity(),
+                first.code(),
+                first.subject(),
+                first.name(),
+                first.summary() + similar,
+                first.advice());
+    }
 
     static Table findings(List<Finding> findings) {
         Table table = new Table(

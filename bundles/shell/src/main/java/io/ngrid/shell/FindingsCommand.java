@@ -11,7 +11,11 @@ public final class FindingsCommand extends TableCommand {
     @Override
     void run(Output out) {
         monitoring().statusNow();
-        List<Finding> findings = monitoring().findings();
-        report(out, findings, ClusterTables.findings(findings));
+        List<Finding> all = monitoring().allFindings();
+        List<Finding> shown = isForTerminal(out) && !isWide() ? ClusterTables.grouped(all) : all;
+        report(out, Finding.limited(all), ClusterTables.findings(Finding.limited(shown)));
+        if (shown.size() < all.size()) {
+            note(out, "(--wide lists similar findings separately)");
+        }
     }
 }

@@ -25,7 +25,8 @@ final class TopicTables {
                 number("In/s", 1),
                 number("Durable", 0),
                 number("Temporary", 0),
-                text("Full", 0));
+                text("Full", 0),
+                number("Unrouted", 0).notScripted());
         for (TopicSummary topic : topics) {
             table.row(
                     topic.name(),
@@ -34,7 +35,8 @@ final class TopicTables {
                     rate(topic.publishedPerSecond()),
                     topic.durableSubscriptions().size(),
                     topic.temporaryCount(),
-                    orDash(join(topic.fullSubscriptions())));
+                    orDash(join(topic.fullSubscriptions())),
+                    topic.unrouted());
         }
         return table.whenEmpty("no topics");
     }
@@ -44,7 +46,8 @@ final class TopicTables {
         settings.forEach((key, value) -> table.row(key, orDash(value)));
         return table.row("Published", topic.published())
                 .row("In", rate(topic.publishedPerSecond()) + " elements/s")
-                .row("Full", orDash(join(topic.fullSubscriptions())));
+                .row("Full", orDash(join(topic.fullSubscriptions())))
+                .row("Unrouted", topic.unrouted());
     }
 
     static Table subscriptions(TopicSummary topic) {

@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -510,5 +511,25 @@ class TablesTest {
                 .allSatisfy(table -> assertThat(onTerminal(table).lines())
                         .hasSizeGreaterThan(2)
                         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80)));
+    }
+
+    @Test
+    void manySimilarFindingsShareARow() {
+        List<Finding> findings = IntStream.range(0, 19)
+                .mapToObj(i -> new Finding(
+                        Finding.Severity.WARNING,
+                        i < 4 ? "disk-low" : i < 7 ? "paused" : "dead-letters",
+                        i < 4 ? Finding.Subject.NODE : Finding.Subject.QUEUE,
+                        "n" + i,
+                        "About n" + i + ".",
+                        ""))
+                .toList();
+
+        List<Finding> rows = ClusterTables.grouped(findings);
+
+        assertThat(rows).hasSize(8).startsWith(findings.subList(0, 7).toArray(Finding[]::new));
+        assertThat(rows.get(7).summary())
+                .isEqualTo(
+                        "About n7. 11 similar findings concern n8, n9, n10, n11, n12, n13, n14, n15, n16, n17 and others.");
     }
 }

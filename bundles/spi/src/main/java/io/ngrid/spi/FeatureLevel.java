@@ -122,6 +122,9 @@ public final class FeatureLevel {
     /** Queues can have a backoff for clients, a policy and dead letters for expired elements, and clients can send dead letters. */
     public static final int CONVENTIONS = 11;
 
+    /** Topics count the publications that reach no subscription. */
+    public static final int UNROUTED_COUNT = 11;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 11;
 

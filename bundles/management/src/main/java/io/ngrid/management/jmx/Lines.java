@@ -94,6 +94,7 @@ final class Lines {
         line.add(String.format(Locale.ROOT, "%,d published, %,.1f/s", topic.published(), topic.publishedPerSecond()));
         line.add(count(topic.durableSubscriptions().size(), "durable subscription"));
         addCount(line, topic.temporaryCount(), "temporary");
+        addCount(line, topic.unrouted(), "unrouted");
         return line.toString();
     }
 

@@ -44,6 +44,11 @@ final class TopicBean extends DescribedMBean implements TopicMXBean {
     }
 
     @Override
+    public long getUnrouted() {
+        return applied().unrouted();
+    }
+
+    @Override
     public double getPublishedPerSecond() {
         return applied().publishedPerSecond();
     }

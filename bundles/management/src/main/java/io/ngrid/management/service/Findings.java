@@ -26,6 +26,24 @@ import java.util.stream.Collectors;
 final class Findings {
     private static final double NEARLY_FULL = 0.9;
 
+    /**
+     * The order within a severity: what endangers the cluster, what is about to refuse writes, what keeps messages from their consumers,
+     * and what is slow. Other codes follow in alphabetical order.
+     */
+    private static final List<String> URGENT = List.of("""
+            forming no-leader writes-refused node-degraded node-refused disk-full shortage subscription-full
+            node-unreachable node-not-serving membership elections gateway realm-unavailable
+            disk-low node-memory queue-memory queue-disk maps-memory queue-full
+            codec-missing listener-refused handler-hung key-blocked not-selected retrying stalled singleton-overdue no-consumer messages-missed
+            node-lagging disk-slow node-slow certificate""".split("\\s"));
+
+    /** There can be many of these, and they can wait. */
+    private static final List<String> LAST = List.of("paused", "dead-letters");
+
+    private static final Comparator<Finding> BY_URGENCY = Comparator.comparing(Finding::severity)
+            .thenComparingInt(finding -> rank(finding.code()))
+            .thenComparing(Finding::code);
+
     private final StuckQueues stuck;
     private final Disruptions disruptions;
     private long observedMillis;
@@ -85,8 +103,13 @@ final class Findings {
         queues.stream()
                 .filter(queue -> queue.source().isEmpty())
                 .forEach(queue -> queue(queue, full.contains(queue.name()), found));
-        found.sort(Comparator.comparing(Finding::severity));
+        found.sort(BY_URGENCY);
         return List.copyOf(found);
+    }
+
+    private static int rank(String code) {
+        int rank = URGENT.indexOf(code);
+        return rank >= 0 ? rank : URGENT.size() + 1 + LAST.indexOf(code);
     }
 
     private static void cluster(NodeStatus status, List<Finding> found) {
@@ -168,7 +191,6 @@ final class Findings {
         return full;
     }
 
-    /** Precedes the other findings about queues, so that many dead letters do not push these off the list. */
     private void stuckQueues(NodeStatus status, List<NodeSummary> nodes, List<Finding> found) {
         if (status.leader() == null) { // nothing can be consumed
             return;

@@ -11,6 +11,9 @@ import java.util.List;
 
 /** The findings about one gateway of this node. */
 final class GatewayFindings {
+    /** The JMS features register a gateway only to report a refused file. Their other factories keep working. */
+    private static final List<String> JMS_FACTORIES = List.of("jms", "jakarta");
+
     private GatewayFindings() {}
 
     static List<Finding> of(String node, GatewaySummary gateway, long nowMillis) {
@@ -22,7 +25,9 @@ final class GatewayFindings {
                     "gateway",
                     Subject.NODE,
                     node,
-                    name + " does not accept connections as configured.",
+                    JMS_FACTORIES.contains(gateway.protocol())
+                            ? "The file of a JMS connection factory is not applied on " + node + "."
+                            : name + " does not accept connections as configured.",
                     gateway.problem()));
         }
         String advice =

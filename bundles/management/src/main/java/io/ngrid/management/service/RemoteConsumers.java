@@ -25,6 +25,7 @@ final class RemoteConsumers {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteConsumers.class);
     private static final int MAX_NAMES = 3;
     private static final int MAX_NAME_LENGTH = 48;
+    private static final String SELECTIVE = " with selectors";
 
     private RemoteConsumers() {}
 
@@ -42,6 +43,18 @@ final class RemoteConsumers {
                     Printable.trace(e));
             return measured;
         }
+    }
+
+    /**
+     * Whether a queue has clients, and each of them leaves the messages that its selector does not match. The description of a report says
+     * so before the names of the clients, so that nodes of all versions can read it.
+     */
+    static boolean areSelective(List<ConsumerReport> consumers) {
+        List<ConsumerReport> remote =
+                consumers.stream().filter(report -> report.remote() > 0).toList();
+        return !remote.isEmpty()
+                && remote.stream()
+                        .allMatch(report -> report.bundle().split(":", 2)[0].endsWith(SELECTIVE));
     }
 
     private static List<ConsumerReport> merge(
@@ -67,7 +80,7 @@ final class RemoteConsumers {
         for (ClientConnection connection : gateway.connections()) {
             for (ClientLink link : connection.links()) {
                 if (link.role() == ClientLink.Role.CONSUMER && !link.queue().isEmpty()) {
-                    queues.computeIfAbsent(link.queue(), queue -> new Clients()).add(connection);
+                    queues.computeIfAbsent(link.queue(), queue -> new Clients()).add(connection, link);
                 }
             }
         }
@@ -78,10 +91,12 @@ final class RemoteConsumers {
     private static final class Clients {
         private final TreeSet<String> names = new TreeSet<>();
         private boolean moreNames;
+        private boolean selective = true;
         private int count;
 
-        void add(ClientConnection connection) {
+        void add(ClientConnection connection, ClientLink link) {
             count++;
+            selective &= !link.selector().isEmpty() && link.topic().isEmpty(); // a subscription keeps only matches
             names.add(connection.clientId().isEmpty() ? connection.remoteAddress() : connection.clientId());
             if (names.size() > MAX_NAMES) {
                 names.remove(names.last());
@@ -90,7 +105,7 @@ final class RemoteConsumers {
         }
 
         ConsumerReport report(String queue, String node, String protocol, @Nullable ConsumerReport measured) {
-            String description = Units.count(count, protocol + " consumer") + ": "
+            String description = Units.count(count, protocol + " consumer") + (selective ? SELECTIVE : "") + ": "
                     + String.join(", ", names.stream().map(Clients::shortened).toList())
                     + (moreNames ? " and others" : "");
             return measured == null

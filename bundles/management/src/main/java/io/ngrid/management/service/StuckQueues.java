@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +34,7 @@ final class StuckQueues {
 
     private final long stuckMillis;
     private Map<String, QueueProgress> progress = Map.of();
+    private Map<String, LingeringElements> lingering = Map.of();
     private Map<String, List<ConsumerReport>> consumers = Map.of();
     private long now;
 
@@ -48,13 +50,22 @@ final class StuckQueues {
             return;
         }
         Map<String, QueueProgress> next = new HashMap<>();
+        Map<String, LingeringElements> followed = new HashMap<>();
         for (QueueView queue : status.queues()) {
             QueueProgress current = QueueProgress.next(progress.get(queue.name()), queue, consumersOf(queue), now);
             if (current != null) {
                 next.put(queue.name(), current);
             }
+            Blocker oldest = queue.deliveries().oldest();
+            if (oldest != null && !queue.paused()) {
+                LingeringElements elements =
+                        Objects.requireNonNullElseGet(lingering.get(queue.name()), () -> new LingeringElements(now));
+                elements.observe(queue.deliveries(), oldest, RemoteConsumers.areSelective(consumersOf(queue)), now);
+                followed.put(queue.name(), elements);
+            }
         }
         progress = next;
+        lingering = followed;
     }
 
     private List<ConsumerReport> consumersOf(QueueView queue) {
@@ -112,6 +123,11 @@ final class StuckQueues {
         if (observed == null) {
             return consumersKnown ? noConsumer(queue) : Optional.empty();
         }
+        LingeringElements elements = lingering.get(queue.name());
+        long unselected = elements == null ? -1 : elements.unselected(stuckMillis);
+        if (unselected >= 0 && RemoteConsumers.areSelective(consumersOf(queue))) {
+            return Optional.of(notSelected(queue, unselected));
+        }
         Blocker blocker = queue.deliveries().blocker();
         if (blocker != null
                 && (QueueProgress.failures(blocker) >= FAILURES
@@ -132,6 +148,9 @@ final class StuckQueues {
                             + Units.count(failures, "failed attempt")
                             + (idle ? ", and " + completedNothing(queue, idleMillis) : "") + ".",
                     inspect(queue, oldest)));
+        }
+        if (oldest != null && elements != null && elements.keepsReturning(stuckMillis)) {
+            return Optional.of(returning(queue, oldest));
         }
         if (!idle) {
             return Optional.empty();
@@ -173,6 +192,35 @@ final class StuckQueues {
                                                 .matches()
                                 ? LEFT_BEHIND
                                 : "")));
+    }
+
+    private static Finding notSelected(QueueView queue, long sequence) {
+        Blocker blocker = queue.deliveries().blocker();
+        String effect = "";
+        if (Boolean.TRUE.equals(queue.settings().strict())) {
+            effect = " The queue is strict, so it blocks all later ones.";
+        } else if (blocker != null && blocker.sequence() == sequence) {
+            effect = " It blocks the later messages of its group.";
+        }
+        return warning(
+                "not-selected",
+                queue,
+                sequence,
+                "has only clients with selectors, and none of them takes element " + sequence + "." + effect,
+                "Compare ngrid:element-get " + queue.name() + " " + sequence
+                        + " with the selectors in ngrid:connection-info."
+                        + " Start a consumer that matches it, or move or delete it. With element.ttl, such messages expire.");
+    }
+
+    private static Finding returning(QueueView queue, Blocker oldest) {
+        return warning(
+                "retrying",
+                queue,
+                oldest.sequence(),
+                "keeps delivering its oldest element, " + oldest.sequence() + ", which has been due for "
+                        + Units.rounded(oldest.ageMillis())
+                        + ". It returns without a failed attempt, so it never becomes a dead letter.",
+                "Its consumers release it, close before they handle it, or commit to a full queue. Check their logs, or move or delete the element.");
     }
 
     private static Finding keyBlocked(QueueView queue, Blocker blocker) {

@@ -252,7 +252,8 @@ final class Summaries {
                         topic.published(),
                         topic.publishedPerSecond(),
                         byTopic.getOrDefault(topic.name(), List.of()),
-                        topic.fullSubscriptions()))
+                        topic.fullSubscriptions(),
+                        topic.unrouted()))
                 .sorted(Comparator.comparing(TopicSummary::name))
                 .toList();
     }

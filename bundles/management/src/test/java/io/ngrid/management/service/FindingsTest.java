@@ -168,6 +168,85 @@ class FindingsTest {
     }
 
     @Test
+    void slowClientsWithSelectorsAndABacklogOfHigherPrioritiesAreHealthy() {
+        clients("2 amqp consumers with selectors: a, b");
+        Blocker overtaken = new Blocker(1, 0, false, 86_400_000);
+        for (int second = 0; second < 3_600; second += 10) {
+            following(second, overtaken, second == 0 ? 1 : 2 + second / 240, 0);
+            assertThat(codesAfter(10_000)).isEmpty();
+        }
+    }
+
+    @Test
+    void unselectedElementIsReportedAlthoughHigherPrioritiesPassIt() {
+        clients("1 amqp consumer with selectors: a");
+        Blocker left = new Blocker(1, 0, false, 1_000);
+        following(0, left, 1, 0);
+        assertThat(codesAfter(0)).isEmpty();
+        following(1, left, 1, 0);
+        assertThat(codesAfter(299_999)).isEmpty();
+        following(2, left, 9, 0);
+        assertThat(codesAfter(1_000)).isEmpty();
+        following(3, left, 1, 0);
+        assertThat(codesAfter(1_000)).isEmpty();
+        assertThat(codesAfter(1)).containsExactly("not-selected");
+        following(4, new Blocker(1, 1, true, 1_000), -1, 77);
+        assertThat(codesAfter(1)).isEmpty();
+    }
+
+    @Test
+    void nameOfAClientIsNotTakenForASelector() {
+        clients("1 amqp consumer: a with selectors: b");
+        following(0, new Blocker(1, 0, false, 1_000), 1, 0);
+        assertThat(codesAfter(0)).isEmpty();
+        assertThat(codesAfter(300_000)).containsExactly("stalled");
+    }
+
+    @Test
+    void returnsAreReportedAfterFiveMinutesUnlessTheyCountAnAttempt() {
+        clients("1 amqp consumer: a");
+        for (int step = 0; step < 28; step++) {
+            following(step, new Blocker(1, 1 + step / 4, true, 1_000), -1, 1 + step);
+            assertThat(codesAfter(60_000)).isEmpty();
+        }
+        for (int step = 0; step <= 30; step++) {
+            following(100 + step, new Blocker(2, 1, true, 1_000), -1, 100 + step);
+            assertThat(codesAfter(10_000)).isEqualTo(step < 30 ? List.of() : List.of("retrying"));
+        }
+    }
+
+    @Test
+    void urgentFindingsComeFirstAndEveryCodeSurvivesTheLimit() {
+        queue("letters", 0, 1, 0, false);
+        IntStream.range(0, 200).forEach(number -> queue("left-" + number, 1, 0, 600_000, false));
+        report("node-2", 400, 100 * GIB, 0, List.of());
+        report("node-10", 1, GIB, 0, List.of());
+
+        assertThat(Finding.limited(findings())).hasSize(100);
+        assertThat(Finding.limited(findings()).stream().map(Finding::code).distinct())
+                .containsExactly("disk-low", "no-consumer", "disk-slow", "dead-letters", "more");
+    }
+
+    private void clients(String description) {
+        report(
+                "node-2",
+                1,
+                100 * GIB,
+                0,
+                List.of(new ConsumerReport("orders", "node-2", description, 0, Latency.NONE, 1)));
+    }
+
+    private void following(long acked, Blocker oldest, long next, long delivery) {
+        queues.clear();
+        queue(
+                "orders",
+                5,
+                new NodeStatus.DeliveryView(
+                        "orders.dlq", 0, 0, 0, acked, 0, 0, 0, oldest.ageMillis(), "", 0, null, oldest, next, delivery),
+                false);
+    }
+
+    @Test
     void scheduledHeadIsHealthyAndSoIsItsFirstDelivery() {
         consumer(0, 0);
         orders(0, 0, 300, 0, new Blocker(1, 0, false, 0), null);

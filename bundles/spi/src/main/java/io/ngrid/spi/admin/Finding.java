@@ -1,7 +1,9 @@
 package io.ngrid.spi.admin;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A condition that needs an operator's attention.
@@ -22,7 +24,7 @@ public record Finding(
     }
 
     /**
-     * Shortens the result of {@link Monitoring#allFindings} to that of {@link Monitoring#findings}.
+     * Shortens the result of {@link Monitoring#allFindings} to that of {@link Monitoring#findings}. The first finding of each code stays.
      *
      * @since 1.5
      */
@@ -30,7 +32,14 @@ public record Finding(
         if (all.size() <= MAX_LISTED) {
             return List.copyOf(all);
         }
-        List<Finding> listed = new ArrayList<>(all.subList(0, MAX_LISTED - 1));
+        List<Finding> listed = new ArrayList<>();
+        Set<String> missing = new HashSet<>(all.stream().map(Finding::code).toList());
+        for (Finding finding : all) {
+            missing.remove(finding.code());
+            if (listed.size() + missing.size() < MAX_LISTED - 1) {
+                listed.add(finding);
+            }
+        }
         int omitted = all.size() - listed.size();
         listed.add(new Finding(
                 Severity.WARNING,

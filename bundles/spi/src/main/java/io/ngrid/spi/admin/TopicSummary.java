@@ -8,6 +8,7 @@ import java.util.List;
  * @param published the publications since it was created
  * @param subscriptions the durable ones by name, followed by the temporary ones
  * @param fullSubscriptions the names of those whose capacity refuses publications
+ * @param unrouted the publications that have reached no subscription; counted from feature level 11
  * @since 1.5
  */
 public record TopicSummary(
@@ -16,7 +17,19 @@ public record TopicSummary(
         long published,
         double publishedPerSecond,
         List<QueueSummary> subscriptions,
-        List<String> fullSubscriptions) {
+        List<String> fullSubscriptions,
+        long unrouted) {
+    /** Creates the summary of a topic whose publications have all reached a subscription. */
+    public TopicSummary(
+            String name,
+            String codec,
+            long published,
+            double publishedPerSecond,
+            List<QueueSummary> subscriptions,
+            List<String> fullSubscriptions) {
+        this(name, codec, published, publishedPerSecond, subscriptions, fullSubscriptions, 0);
+    }
+
     /** The subscriptions that are not temporary. */
     public List<QueueSummary> durableSubscriptions() {
         return subscriptions.stream().filter(queue -> !queue.temporary()).toList();

@@ -591,10 +591,22 @@ public record NodeStatus(
      * @param published publications since it was created, without duplicates and refused ones
      * @param publishedPerSecond their rate over the last ten seconds
      * @param fullSubscriptions the durable subscriptions whose capacity refuses another element of their average size
+     * @param unrouted the publications that have reached no subscription; counted from feature level 11
      * @since 1.5
      */
     public record TopicView(
-            String name, String codec, long published, double publishedPerSecond, List<String> fullSubscriptions) {}
+            String name,
+            String codec,
+            long published,
+            double publishedPerSecond,
+            List<String> fullSubscriptions,
+            long unrouted) {
+        /** Creates the view of a topic whose publications have all reached a subscription. */
+        public TopicView(
+                String name, String codec, long published, double publishedPerSecond, List<String> fullSubscriptions) {
+            this(name, codec, published, publishedPerSecond, fullSubscriptions, 0);
+        }
+    }
 
     /**
      * A temporary queue, as applied on this node.
@@ -621,6 +633,9 @@ public record NodeStatus(
      * @param blocked the delayed elements that wait for an earlier element with their ordering key
      * @param blocker of the elements that block others, the oldest one that keeps failing, or else the oldest; null if none is blocked
      * @param oldest the element that {@code oldestMillis} describes; null if none is due
+     * @param next the ready element that a consumer without a selector would get; -1 if there is none, or if the oldest element is
+     *     in flight or waits for a retry
+     * @param oldestDelivery a number that changes whenever the oldest element is delivered, or returned with a delay; 0 while it is ready
      */
     public record DeliveryView(
             String deadLetters,
@@ -635,7 +650,42 @@ public record NodeStatus(
             String oldestHolder,
             long blocked,
             @Nullable Blocker blocker,
-            @Nullable Blocker oldest) {
+            @Nullable Blocker oldest,
+            long next,
+            long oldestDelivery) {
+
+        /** Creates statistics that do not follow the deliveries of single elements. */
+        public DeliveryView(
+                String deadLetters,
+                long inFlight,
+                long delayed,
+                long dead,
+                long acked,
+                long expired,
+                long dropped,
+                long redelivered,
+                long oldestMillis,
+                String oldestHolder,
+                long blocked,
+                @Nullable Blocker blocker,
+                @Nullable Blocker oldest) {
+            this(
+                    deadLetters,
+                    inFlight,
+                    delayed,
+                    dead,
+                    acked,
+                    expired,
+                    dropped,
+                    redelivered,
+                    oldestMillis,
+                    oldestHolder,
+                    blocked,
+                    blocker,
+                    oldest,
+                    -1,
+                    0);
+        }
 
         /** Creates the statistics of a queue without blocked elements. */
         public DeliveryView(

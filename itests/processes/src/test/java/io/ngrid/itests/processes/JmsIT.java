@@ -113,6 +113,9 @@ class JmsIT {
             assertThat(KARAF.run("echo (jms20:send " + factory + " orders x)")).contains("JMSSecurityException");
         }
         KARAF.awaitOutput("ngrid:status", "factory-twin.cfg is not applied: etc/io.ngrid.jms.cfg already uses");
+        assertThat(KARAF.run("ngrid:findings"))
+                .contains("The file of a JMS connection factory is not applied")
+                .doesNotContain("does not accept connections");
         KARAF.awaitOutput("service:list jakarta.jms.ConnectionFactory", "name = post-jakarta");
         KARAF.run("jms20:hold ngrid; jms20:hold post; jms20:hold stamps");
 

@@ -268,7 +268,7 @@ final class Execution implements Action.Executor {
     }
 
     Publications topics() {
-        return new Publications(this, queueExecution, now);
+        return new Publications(this, queueExecution, level, now);
     }
 
     /** The subscriptions of a topic, by its qualified name, in alphabetical order. */

@@ -10,6 +10,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,13 @@ public final class Publications {
 
     private final Execution execution;
     private final QueueExecution queues;
+    private final int level;
     private final long now;
 
-    Publications(Execution execution, QueueExecution queues, long now) {
+    Publications(Execution execution, QueueExecution queues, int level, long now) {
         this.execution = execution;
         this.queues = queues;
+        this.level = level;
         this.now = now;
     }
 
@@ -61,9 +64,10 @@ public final class Publications {
     Result publish(QueueState topic, QueueAction.OfferWith offer, Envelope envelope) {
         QueueAction.OfferWith shared =
                 new QueueAction.OfferWith(offer.queue(), offer.element(), null, offer.delayNanos());
+        List<QueueState> matching = matching(topic, envelope.headers(), offer.unmatched());
         Result rejection = copy(
                 topic,
-                subscription -> matches(subscription, envelope.headers(), offer.unmatched()),
+                matching,
                 1,
                 shared.bytes(),
                 offer.delayNanos(),
@@ -73,24 +77,37 @@ public final class Publications {
             return rejection;
         }
         UUID key = offer.dedupKey();
-        execution.store(topic, key == null ? topic.skip(1) : topic.skip(1).withDedupKey(key, topic.tail(), now));
+        QueueState after = published(topic, 1, matching);
+        execution.store(topic, key == null ? after : after.withDedupKey(key, topic.tail(), now));
         return new Result.Offered(Verdict.DONE, topic.tail());
     }
 
     /** Publishes elements without options, all or none. Returns the rejection, or null. */
     @Nullable
     Result publish(QueueState topic, PackedBodies elements, long delay) {
+        List<QueueState> matching = matching(topic, Envelope.NONE.headers(), Collections.emptySet());
         Result rejection = copy(
                 topic,
-                subscription -> matches(subscription, Envelope.NONE.headers(), Collections.emptySet()),
+                matching,
                 elements.count(),
                 elements.bytes(),
                 delay,
                 subscription -> append(subscription, elements, delay));
         if (rejection == null) {
-            execution.store(topic, topic.skip(elements.count()));
+            execution.store(topic, published(topic, elements.count(), matching));
         }
         return rejection;
+    }
+
+    private List<QueueState> matching(QueueState topic, Map<String, String> headers, Set<UUID> unmatched) {
+        List<QueueState> matching = execution.subscriptions(topic.settings().name());
+        matching.removeIf(subscription -> !matches(subscription, headers, unmatched));
+        return matching;
+    }
+
+    private QueueState published(QueueState topic, int count, List<QueueState> reached) {
+        QueueState after = topic.skip(count);
+        return reached.isEmpty() && level >= FeatureLevel.UNROUTED_COUNT ? after.unrouted(count) : after;
     }
 
     private boolean append(QueueState subscription, PackedBodies elements, long delay) {
@@ -113,13 +130,11 @@ public final class Publications {
     /** @param append adds the elements to a subscription, or returns false without an effect if they do not fit */
     private @Nullable Result copy(
             QueueState topic,
-            Predicate<QueueState> matches,
+            List<QueueState> matching,
             int count,
             long bytes,
             long delay,
             Predicate<QueueState> append) {
-        List<QueueState> matching = execution.subscriptions(topic.settings().name());
-        matching.removeIf(matches.negate());
         long total = execution.fanOut(Math.max(bytes, (long) count * MIN_COPY_BYTES) * matching.size());
         if (total > DistributedTopic.MAX_FAN_OUT_BYTES) {
             return Execution.rejected(

@@ -82,6 +82,31 @@ class TopicsTest {
     }
 
     @Test
+    void Q36_countsPublicationsThatReachNoSubscription() {
+        grid.run(TestGrid.offer(TOPIC, "a", "b"));
+        QueueSettings europe = subscription("eu");
+        create(europe.with(europe.deliveries().withFilter(HeaderFilter.parse("region=eu"))));
+        grid.run(publication("c", OfferOptions.NONE.withHeader("region", "eu"), null));
+        grid.run(publication("d", OfferOptions.NONE, KEY));
+        grid.run(publication("duplicate", OfferOptions.NONE, KEY));
+
+        assertThat(queue(TOPIC).offered()).isEqualTo(4);
+        assertThat(queue(TOPIC).unrouted()).isEqualTo(3);
+    }
+
+    @Test
+    void Q36_leavesTheCountAloneWhileOlderNodesShareTheState() {
+        TestGrid old = TestGrid.withSession();
+        old.upgradeTo(FeatureLevel.UNROUTED_COUNT - 1);
+        old.run(new CatalogAction.CreateQueue(QueueSettings.of(TOPIC, "bytes")));
+        old.run(TestGrid.offer(TOPIC, "a"));
+
+        assertThat(old.state.queue(TOPIC))
+                .extracting(QueueState::offered, QueueState::unrouted)
+                .containsExactly(1L, 0L);
+    }
+
+    @Test
     void Q36_fullSubscriptionRejectsPublicationForAll() {
         create(subscription("a").withCapacity(1).withFullPolicy(FullPolicy.DROP_OLDEST));
         create(subscription("b").withCapacity(1));

@@ -120,7 +120,8 @@ final class CatalogViews {
                 from.state.subscriptionsOf(name).stream()
                         .filter(queue -> !queue.isTemporary() && refusesAverageElement(queue))
                         .map(queue -> queue.settings().name())
-                        .toList());
+                        .toList(),
+                topic.unrouted());
     }
 
     /** With n elements, one more of their average size fits exactly if 1/(n+1) of the capacity in bytes is free. */
@@ -157,6 +158,7 @@ final class CatalogViews {
         String deadLetters = queue.deadLetters();
         Backlog backlog = new Backlog(queue, state.time());
         Blocker oldest = element(queue, backlog, backlog.oldest());
+        long oldestDelivery = oldest == null ? 0 : backlog.delivery(oldest.sequence());
         return new DeliveryView(
                 deadLetters == null ? "" : deadLetters,
                 counts.inFlight(),
@@ -170,7 +172,11 @@ final class CatalogViews {
                 OldestHolder.of(queue),
                 queue.held().blocked(),
                 element(queue, backlog, backlog.blocker()),
-                oldest);
+                oldest,
+                oldestDelivery == 0 && queue.available() > 0
+                        ? queue.inDeliveryOrder(0, 1).get(0)
+                        : -1,
+                oldestDelivery);
     }
 
     private static @Nullable Blocker element(QueueState queue, Backlog backlog, long sequence) {

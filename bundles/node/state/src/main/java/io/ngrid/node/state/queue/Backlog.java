@@ -73,6 +73,15 @@ public final class Backlog {
         return since == NONE ? 0 : Math.max(0, now - since);
     }
 
+    /** The receipt of an element's lease, or else the end of its delay; 0 if it is ready. */
+    public long delivery(long sequence) {
+        DeliveryRecord record = queue.record(sequence);
+        if (record == null || record.status() == Status.READY) {
+            return 0;
+        }
+        return record.status() == Status.IN_FLIGHT ? record.receipt() : record.deadline();
+    }
+
     private long dueSince(long sequence) {
         DeliveryRecord record = queue.record(sequence);
         return record != null && record.isScheduled()

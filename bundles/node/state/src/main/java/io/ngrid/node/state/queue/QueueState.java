@@ -179,6 +179,11 @@ public final class QueueState {
         return polled;
     }
 
+    /** The publications of a topic that have reached no subscription [Q36]. A topic is never polled, so it stores them in that counter. */
+    public long unrouted() {
+        return polled;
+    }
+
     /** The total number of elements that left without being polled or acknowledged, and did not expire. */
     public long discarded() {
         return offered - polled - totals().acked() - totals().expired() - totalSize();
@@ -708,6 +713,10 @@ public final class QueueState {
     public QueueState polled(long count) {
         return new QueueState(
                 created, settings, head, tail, offered, polled + count, deliveries, deadLetters, origin, provenance);
+    }
+
+    public QueueState unrouted(int count) {
+        return polled(count);
     }
 
     /** Counts a receive that returned elements. */
