@@ -42,7 +42,7 @@
       <key>org.apache.felix.https.ssl.sni.hostCheck</key>
       <value>false</value>
     </edit>
-    <!-- At every stop, Aries JMX ends its dispatcher because the MBean server goes, and then warns that it cannot dispatch that event. -->
+    <!-- At every stop, Aries JMX ends its dispatchers when the MBean server goes, and then warns about the events that are under way. -->
     <edit>
       <file>org.ops4j.pax.logging.cfg</file>
       <operation>put</operation>
@@ -59,13 +59,13 @@
       <file>org.ops4j.pax.logging.cfg</file>
       <operation>put</operation>
       <key>log4j2.logger.ariesjmx.filter.stop.type</key>
-      <value>StringMatchFilter</value>
+      <value>RegexFilter</value>
     </edit>
     <edit>
       <file>org.ops4j.pax.logging.cfg</file>
       <operation>put</operation>
-      <key>log4j2.logger.ariesjmx.filter.stop.text</key>
-      <value>Task rejected for JMX Notification dispatch of event [org.osgi.framework.ServiceEvent[source=[javax.management.MBeanServer]]] - Dispatcher may have been shutdown</value>
+      <key>log4j2.logger.ariesjmx.filter.stop.regex</key>
+      <value>Task rejected for JMX Notification dispatch of event .* - Dispatcher may have been shutdown</value>
     </edit>
     <edit>
       <file>org.ops4j.pax.logging.cfg</file>
