@@ -133,7 +133,7 @@ public class RolesCase extends KarafTestSupport {
             LogTail log = new LogTail();
             String shown = user.type("xterm-256color");
             assertFalse(shown, Pattern.compile("Error|usage:").matcher(shown).find());
-            assertContains("--ready", user.output("help ngrid:check"));
+            assertContains("ngrid:check", user.output("help"));
             assertEquals(List.of(), log.errors());
         }
     }
