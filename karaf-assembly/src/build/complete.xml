@@ -18,6 +18,11 @@
     </replaceregexp>
     <chmod dir="${home}/bin" includes="client,instance,shell" perm="755"/>
 
+    <!-- The pager and the terminal settings of Karaf's login script need the role admin. Other users keep the defaults. -->
+    <replace file="${home}/etc/shell.init.script" token="*:help $args | more" value="*:help $args" failOnNoReplacements="true"/>
+    <replaceregexp file="${home}/etc/shell.init.script" flags="s" encoding="UTF-8" match="  # On 256 colors.*?(  setopt group.*-or-search)"
+                   replace="  try {&#10;\1&#10;  help = { *:help $args | more }&#10;  } catch { }"/>
+
     <copy todir="${home}">
       <fileset dir="${module}/.." includes="LICENSE,NOTICE,README.md"/>
     </copy>
