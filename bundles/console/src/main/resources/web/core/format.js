@@ -73,3 +73,9 @@ export const label = (constant) => capitalized(constant.toLowerCase().replaceAll
 
 /** @param {string} text a message of the server */
 export const sentence = (text) => capitalized(text) + (/[.?!]$/.test(text) ? "" : ".");
+
+/**
+ * The sentence of a result about the elements that consumers already hold, with a leading space; empty if it has none.
+ * @param {string} result
+ */
+export const heldRemark = (result) => (result.includes("; ") ? ` ${sentence(result.split("; ")[1])}` : "");

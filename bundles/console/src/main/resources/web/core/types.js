@@ -41,12 +41,12 @@
  * @typedef {{name: string, source: string, codec: string, paused: boolean, ready: number, delayed: number,
  *   inFlight: number, dead: number, capacity: number, offeredPerSecond: number, takenPerSecond: number,
  *   oldestMillis: number, consumers: number, handlingP99Micros: number, topic: string, filter: string,
- *   dropped: number, remainingMillis: number, blocked: number}} Queue
+ *   dropped: number, remainingMillis: number, blocked: number, displayName: string}} Queue
  */
 
 /**
  * @typedef {{name: string, codec: string, published: number, publishedPerSecond: number, subscriptions: Queue[],
- *   unrouted: number, fullSubscriptions: string[]}} Topic
+ *   unrouted: number, fullSubscriptions: string[], displayName: string}} Topic
  */
 
 /**
@@ -58,7 +58,7 @@
  * @typedef {{sequence: number, state: "READY" | "DELAYED" | "IN_FLIGHT" | "DEAD", attempts: number, ageMillis: number,
  *   remainingMillis: number, node: string, reason: string, content: Content, orderingKey: string,
  *   headers: Record<string, string>, priority: number, ttlMillis: number, blockedBy: number, holder: string,
- *   heldMillis: number}} QueueElement
+ *   heldMillis: number, messageType: string, propertyTypes: Record<string, string>}} QueueElement
  */
 
 /** @typedef {"READY" | "SCHEDULED" | "BLOCKED" | "IN_FLIGHT" | "DEAD"} ElementGroup */

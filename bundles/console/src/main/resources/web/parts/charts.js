@@ -191,7 +191,8 @@ function options(spec, area, onCursor) {
       },
       {
         ...axis,
-        size: 50,
+        // The width follows the longest label. A digit of this font is at most 7 pixels wide, and the gap takes 16.
+        size: (_, labels) => Math.max(50, ...(labels ?? []).map((label) => 7 * label.length + 16)),
         space: 26,
         ...(spec.steps && { incrs: spec.steps }),
         grid: { stroke: colour("--line"), width: 1 },

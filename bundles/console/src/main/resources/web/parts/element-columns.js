@@ -31,6 +31,13 @@ export const blockerLink = ({ blockedBy }) => blockedBy >= 0 && elementLink(bloc
 /** @type {(title: string, kind: string, show: (element: QueueElement) => Child) => Column<QueueElement>} */
 const column = (title, kind, show) => ({ title, kind, cell: (element) => show(element) || faint(NONE) });
 
+/** @type {(element: QueueElement) => [string, string][]} */
+export const typedHeaders = ({ headers, propertyTypes }) =>
+  Object.entries(headers).map(([name, value]) => [
+    Object.hasOwn(propertyTypes, name) ? `${name} (${propertyTypes[name]})` : name,
+    value,
+  ]);
+
 /** @param {QueueElement["headers"]} headers */
 const headerList = (headers) =>
   Object.entries(headers)
@@ -51,6 +58,7 @@ export function elementColumns(group, elements) {
       orderingKey && h("span.clip.small.muted", null, `Ordering key: ${exact(orderingKey)}`),
       Object.keys(headers).length > 0 && h("span.clip.small.muted", null, `Headers: ${headerList(headers)}`),
     ]),
+    elements.some(({ messageType }) => messageType) && column("Type", "secondary", ({ messageType }) => messageType),
     group === undefined && column("State", "", stateBadge),
     group === "SCHEDULED" && column("Due in", "number", (element) => duration(element.remainingMillis)),
     group === "BLOCKED" && column("Blocked by", "", blockerLink),

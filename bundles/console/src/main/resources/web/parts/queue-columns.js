@@ -44,7 +44,7 @@ export const queueBadges = (queue) => [
 
 /**
  * @param {string} title
- * @param {Exclude<keyof Queue, "name" | "source" | "codec" | "paused" | "topic" | "filter">} id
+ * @param {Exclude<keyof Queue, "name" | "displayName" | "source" | "codec" | "paused" | "topic" | "filter">} id
  * @param {string} kind
  * @param {(value: number, queue: Queue) => Child} show
  * @returns {SortableColumn<Queue>}
@@ -62,9 +62,14 @@ function figure(title, id, kind, show = (value) => amount(value)) {
 const NAME = {
   title: "Queue",
   kind: "prose",
-  sort: { id: "name", by: (queue) => queue.name },
+  sort: { id: "name", by: (queue) => queue.displayName },
   cell: (queue) =>
-    h("div.row.dense", null, h("a", { href: link("queues", queue.name) }, queue.name), queueBadges(queue)),
+    h(
+      "div.row.dense",
+      null,
+      h("a", { href: link("queues", queue.name), title: queue.name }, queue.displayName),
+      queueBadges(queue),
+    ),
 };
 
 /** @type {SortableColumn<Queue>} */

@@ -1,5 +1,6 @@
 import { asApiError, monitor, post } from "../core/api.js";
 import { h } from "../core/dom.js";
+import { heldRemark } from "../core/format.js";
 import { go, link } from "../core/route.js";
 import { ask, confirmation, showFailure } from "./dialogs.js";
 import { fetched } from "./loaded.js";
@@ -127,9 +128,9 @@ export function deleteButton(context, kind, contents) {
       danger: true,
       async run() {
         // If the user was told that it is empty, it is deleted only if it still is.
-        await post(`${kind}/delete`, { [kind]: name, force: String(contents !== "") });
+        const { result } = await post(`${kind}/delete`, { [kind]: name, force: String(contents !== "") });
         go(link(`${kind}s`));
-        return `Deleted ${kind} ${name}.`;
+        return `Deleted ${kind} ${name}.${heldRemark(result)}`;
       },
     });
   return context.may("admin") && button("Delete", remove, { kind: "danger", label: `Delete ${kind}` });

@@ -25,6 +25,8 @@ const figure = (title, id, kind, tone) => ({
   cell: (connection) => amount(connection[id], count, tone),
 });
 
+/** @typedef {Page<Connection> & {missing?: {node: string, reason: string}[]}} ConnectionPage */
+
 /** @type {SortableColumn<Connection>[]} */
 const COLUMNS = [
   { title: "Connection", sort: { id: "name" }, cell: ({ id }) => h("a", { href: link("connections", id) }, id) },
@@ -52,32 +54,32 @@ const COLUMNS = [
 export function connectionsView(context) {
   /** @type {Resource<{gateways: Gateway[]}>} */
   const gateways = new Resource(context.redraw);
-  /** @type {Resource<Page<Connection>>} */
+  /** @type {Resource<ConnectionPage>} */
   const connections = new Resource(context.redraw);
   const load = () => connections.load(() => loadPage(COLUMNS, request));
   return {
     poll: () => Promise.all([gateways.load(() => monitor("gateways")), load()]),
     read: () => void load(),
     render: ({ cluster }) => [
-      heading("Connections", `The remote clients of ${cluster.node}. Each node lists its own.`),
-      polled(gateways, (data) =>
-        data.gateways.length > 0
-          ? [data.gateways.map(summary), polled(connections, list)]
-          : h(
-              "div.card",
-              null,
-              empty("No gateway", "The feature ngrid-amqp lets remote clients connect to this node."),
-            ),
-      ),
+      heading("Connections", `The remote clients of all nodes. The totals are those of ${cluster.node}.`),
+      polled(gateways, (data) => [
+        data.gateways.map(summary),
+        polled(connections, (page) => [
+          (page.missing ?? []).map(({ node, reason }) =>
+            notice("warn", `Connections of ${node} are missing: ${reason}.`),
+          ),
+          list(page, data.gateways.length > 0),
+        ]),
+      ]),
     ],
   };
 }
 
-/** @type {(query: import("../core/route.js").Query) => Promise<Page<Connection>>} */
+/** @type {(query: import("../core/route.js").Query) => Promise<ConnectionPage>} */
 async function request(query) {
   const selection = { filter: parameter("q") ?? "", destination: parameter("destination") ?? "" };
-  const { total, offset, connections } = await monitor("connections", { ...query, ...selection });
-  return { total, offset, rows: connections };
+  const { total, offset, connections, missing } = await monitor("connections", { ...query, ...selection });
+  return { total, offset, rows: connections, missing };
 }
 
 /** @param {Gateway} gateway */
@@ -110,8 +112,8 @@ function summary(gateway) {
   ];
 }
 
-/** @param {Page<Connection>} page */
-function list(page) {
+/** @type {(page: Page<Connection>, hasGateway: boolean) => import("../core/dom.js").Child} */
+function list(page, hasGateway) {
   const destination = parameter("destination");
   return h(
     "section.card",
@@ -132,6 +134,8 @@ function list(page) {
       ? pageTable("Connections", COLUMNS, page, (connection) => connection.id)
       : destination || parameter("q")
         ? empty("No connection matches", "Change the filter to see more.")
-        : empty("No connections", "A client appears here once it has logged in."),
+        : hasGateway
+          ? empty("No connections", "A client appears here once it has logged in.")
+          : empty("No gateway", "The feature ngrid-amqp lets remote clients connect to this node."),
   );
 }

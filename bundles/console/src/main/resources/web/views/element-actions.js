@@ -1,5 +1,5 @@
 import { ApiError, asApiError, listAll, post } from "../core/api.js";
-import { plural, sentence } from "../core/format.js";
+import { heldRemark, plural, sentence } from "../core/format.js";
 import { ask, perform, showFailure } from "../parts/dialogs.js";
 import { groupOf } from "../parts/element-columns.js";
 import { button } from "../parts/widgets.js";
@@ -49,6 +49,7 @@ export function elementActions(context, elements, done) {
   const queue = context.name;
   const subject = sequences.length === 1 ? `element ${sequences[0]}` : plural(sequences.length, "element");
   const remaining = [...sequences];
+  let heldCount = 0;
   const held = state === "IN_FLIGHT" ? HELD : "";
 
   /**
@@ -61,7 +62,8 @@ export function elementActions(context, elements, done) {
     while (remaining.length > 0) {
       const [sequence] = remaining;
       try {
-        await post(`element/${operation}`, { queue, sequence, target });
+        const answer = await post(`element/${operation}`, { queue, sequence, target });
+        heldCount += heldRemark(answer.result) ? 1 : 0;
       } catch (failure) {
         const { code, message, uncertain } = asApiError(failure);
         const progress = `Stopped at element ${sequence}, after ${sequences.length - remaining.length} of ${sequences.length}. `;
@@ -70,7 +72,9 @@ export function elementActions(context, elements, done) {
       remaining.shift();
       done(sequence);
     }
-    return result;
+    return heldCount > 0
+      ? `${result} Consumers already hold ${plural(heldCount, "element")}, which they may still handle.`
+      : result;
   }
 
   const retry = () => perform(context, `Retry ${subject}`, () => each("retry", `Returned ${subject} to ${queue}.`));

@@ -5,7 +5,7 @@ import { Resource } from "../core/resource.js";
 import { numberParameter } from "../core/route.js";
 import { contentViewer } from "../parts/content.js";
 import { drawer } from "../parts/drawer.js";
-import { blockerLink, stateBadge } from "../parts/element-columns.js";
+import { blockerLink, stateBadge, typedHeaders } from "../parts/element-columns.js";
 import { fetched } from "../parts/loaded.js";
 import { DEFAULT_PRIORITY } from "../parts/offer.js";
 import { facts } from "../parts/widgets.js";
@@ -36,7 +36,7 @@ export function elementPanel(context) {
             h("pre.content.reason", { tabindex: 0, role: "group", "aria-label": reasonTitle(element) }, element.reason),
           ),
         Object.keys(element.headers).length > 0 &&
-          h("div.stack.headers", null, h("h3", null, "Headers"), facts(Object.entries(element.headers))),
+          h("div.stack.headers", null, h("h3", null, "Headers"), facts(typedHeaders(element))),
         content(),
         h("div.row", null, elementActions(context, [element], panel.close)),
       ]),
@@ -66,6 +66,7 @@ function describe(element) {
   /** @type {[string, Child][]} */
   const rows = [
     ["State", stateBadge(element)],
+    ["Message type", element.messageType],
     ["Attempts", count(attempts)],
     [state === "DEAD" ? "Failed" : "Offered", ageMillis >= 0 && `${duration(ageMillis)} ago`],
     [state === "DELAYED" ? "Due" : "Lease ends", remainingMillis >= 0 && `in ${duration(remainingMillis)}`],

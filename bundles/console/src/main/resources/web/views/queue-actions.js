@@ -1,5 +1,5 @@
 import { post } from "../core/api.js";
-import { plural } from "../core/format.js";
+import { heldRemark, plural } from "../core/format.js";
 import { ask, confirmation, perform } from "../parts/dialogs.js";
 import { DUPLICATE, OFFER_FIELDS, offerParameters } from "../parts/offer.js";
 import { sizeOf } from "../parts/queue-columns.js";
@@ -47,7 +47,8 @@ function pause(context) {
     title: `Pause ${context.name}?`,
     text: "Consumers on all nodes receive nothing until the queue is resumed, even after a restart. Offers and acknowledgements continue.",
     confirm: "Pause",
-    run: () => post("queue/pause", { queue: context.name }).then(() => `Paused ${context.name}.`),
+    run: () =>
+      post("queue/pause", { queue: context.name }).then(({ result }) => `Paused ${context.name}.${heldRemark(result)}`),
   });
 }
 
@@ -65,7 +66,8 @@ function purge(context, size) {
     fields: [confirmation(context.name)],
     confirm: "Purge",
     danger: true,
-    run: () => post("queue/purge", { queue: context.name }).then(() => `Purged ${context.name}.`),
+    run: () =>
+      post("queue/purge", { queue: context.name }).then(({ result }) => `Purged ${context.name}.${heldRemark(result)}`),
   });
 }
 

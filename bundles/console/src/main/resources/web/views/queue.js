@@ -17,14 +17,14 @@ import { queueActions } from "./queue-actions.js";
 /** @import {Consumer, Context, Queue, QueueDetail, Settings, View} from "../core/types.js" */
 /** @import {Column} from "../parts/table.js" */
 
-/** @type {(localNode: string) => Column<Consumer>[]} */
-const consumerColumns = (localNode) => [
+/** @type {Column<Consumer>[]} */
+const CONSUMER_COLUMNS = [
   { title: "Node", cell: (consumer) => consumer.node },
   {
     title: "Bundle or clients",
     kind: "prose",
-    cell: ({ queue, node, bundle, remote }) =>
-      remote > 0 && node === localNode
+    cell: ({ queue, bundle, remote }) =>
+      remote > 0
         ? h("a", { href: link("connections", "", { destination: queue }) }, bundle)
         : bundle || faint("Plain Java"),
   },
@@ -74,9 +74,9 @@ export function queueView(context) {
       plots.dispose();
       browser.dispose();
     },
-    render: ({ cluster }) =>
+    render: () =>
       polled(detail, ({ queue, consumers, history, findings }) => [
-        heading([name, queueBadges(queue)], summary(queue), queueActions(context, queue)),
+        heading([queue.displayName, queueBadges(queue)], summary(queue), queueActions(context, queue)),
         queue.source &&
           notice(
             "info",
@@ -104,12 +104,7 @@ export function queueView(context) {
               "Consumers",
               null,
               consumers.length > 0
-                ? table(
-                    "Consumers",
-                    consumerColumns(cluster.node),
-                    consumers,
-                    (consumer) => `${consumer.node} ${consumer.bundle}`,
-                  )
+                ? table("Consumers", CONSUMER_COLUMNS, consumers, (consumer) => `${consumer.node} ${consumer.bundle}`)
                 : empty("No consumer", "No bundle or client on a reachable node takes elements from this queue."),
             ),
           settingsCard(
@@ -131,6 +126,7 @@ function summary(queue) {
     queue.oldestMillis > 0 && ` · oldest ${duration(queue.oldestMillis)}`,
     !isTemporary(queue) && ` · ${plural(queue.consumers, "consumer")}`,
     queue.topic && [" · topic ", h("a", { href: link("topics", queue.topic) }, queue.topic)],
+    queue.displayName !== queue.name && ` · name ${queue.name}`,
     ` · codec ${queue.codec} · `,
     h("a", { href: link("events", "", { q: queue.name }) }, "events"),
   ];

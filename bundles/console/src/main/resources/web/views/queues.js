@@ -37,7 +37,7 @@ export function queuesView(context) {
 function list(all) {
   const matches = textFilter();
   const { rows, control } = choices(
-    all.filter((queue) => matches(queue.name)),
+    all.filter((queue) => matches(queue.name) || matches(queue.displayName)),
     [
       { label: "All", test: (queue) => !isTemporary(queue) },
       { id: "unconsumed", label: "No consumer", test: unconsumed },

@@ -28,7 +28,7 @@ export function topicView(context) {
     read: (again) => settings.follow(name, again, () => get("topic/settings", { topic: name })),
     render: () =>
       polled(detail, ({ topic, findings }) => [
-        heading([name, topicBadges(topic)], summary(topic), actions(context, topic)),
+        heading([topic.displayName, topicBadges(topic)], summary(topic), actions(context, topic)),
         findingCard(findings),
         card(
           "Subscriptions",

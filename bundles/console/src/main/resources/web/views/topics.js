@@ -36,7 +36,7 @@ const COLUMNS = [
     kind: "prose",
     sort: { id: "name", by: (topic) => topic.name },
     cell: (topic) =>
-      h("div.row.dense", null, h("a", { href: link("topics", topic.name) }, topic.name), topicBadges(topic)),
+      h("div.row.dense", null, h("a", { href: link("topics", topic.name) }, topic.displayName), topicBadges(topic)),
   },
   figure("Published", "published", (topic) => topic.published),
   figure("Unrouted", "unrouted", (topic) => topic.unrouted),
@@ -61,7 +61,7 @@ export function topicsView(context) {
 /** @param {Topic[]} all */
 function list(all) {
   const matches = textFilter();
-  const rows = all.filter((topic) => matches(topic.name));
+  const rows = all.filter((topic) => matches(topic.name) || matches(topic.displayName));
   return h(
     "section.card",
     null,

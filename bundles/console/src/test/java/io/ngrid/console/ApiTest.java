@@ -60,11 +60,13 @@ class ApiTest {
     void listsPagesAndClosesConnections() {
         assertThat(console.get("gateways", "").ok().get("gateways")).isEmpty();
         assertThat(connections("")).isEmpty();
+        assertThat(console.get("connections", "").ok().get("missing")).isEmpty();
         FakeTlsGateway gateway = new FakeTlsGateway();
         for (int i = 1; i <= 10_000; i++) {
             gateway.connect("client-" + i, FakeGateway.consumer("busy"));
         }
-        String id = gateway.connect("Shop", FakeGateway.blockedProducer("full").withTopic("news"));
+        String id = gateway.connect("Shop", FakeGateway.blockedProducer("full").withTopic("news")) + "@"
+                + console.node.id();
         gateway.certificateExpires(Instant.ofEpochMilli(4_000_000_000_000L));
         console.service.addGateway(gateway, "");
         try {
@@ -79,7 +81,8 @@ class ApiTest {
                             .asInt())
                     .isEqualTo(10_001);
             assertThat(connections("")).hasSize(100);
-            assertThat(connections("offset=8&limit=3")).containsExactly("fake-9", "fake-10", "fake-11");
+            assertThat(connections("offset=8&limit=3"))
+                    .containsExactly("fake-9@node-1", "fake-10@node-1", "fake-11@node-1");
             assertThat(connections("sort=blockedProducers&order=desc&limit=1")).containsExactly(id);
             assertThat(connections("filter=sHOP")).containsExactly(id);
             assertThat(connections("destination=full")).containsExactly(id);

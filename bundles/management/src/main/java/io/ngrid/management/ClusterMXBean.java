@@ -88,7 +88,7 @@ public interface ClusterMXBean {
             @Description("Name of the queue, as TemporaryQueues shows it.") String name,
             @Description("Sequence at which the page starts; 0 for the first page.") long fromSequence);
 
-    @Description("Deletes a temporary queue with its elements.")
+    @Description("WARNING: loses data. Deletes a temporary queue with its elements.")
     void deleteTemporaryQueue(@Description("Name of the queue, as TemporaryQueues shows it.") String name);
 
     @Description("Creates a map on all nodes, even if it was deleted.")
@@ -99,11 +99,11 @@ public interface ClusterMXBean {
                     String settings);
 
     @Description(
-            "Makes all future fencing tokens higher than a floor, as needed after a restore. Tokens are never lowered.")
+            "WARNING: cannot be undone. Makes all future fencing tokens higher than a floor, as needed after a restore. Tokens are never lowered.")
     String raiseTokens(@Description("The highest token that an external system has seen.") long floor);
 
     @Description(
-            "Refuses the renewals of a lock or singleton, so that it is free when its lease ends, even if its holder is still working.")
+            "WARNING: two holders may work at once. Refuses the renewals of a lock or singleton, so that it is free when its lease ends, even if its holder is still working.")
     String breakLock(
             @Description("Name of the lock or singleton.") String name,
             @Description("Token of the holder, as Locks shows it; 0 for any holder.") long token);

@@ -3,7 +3,7 @@ package io.ngrid.management;
 /**
  * A client's connection to a gateway.
  *
- * @param id the gateway's protocol and the number of the connection, such as {@code amqp-17}
+ * @param id the gateway's protocol, the number of the connection and its node, such as {@code amqp-17@node-1}
  * @param clientId the name that the client has given itself
  * @param user the user who has logged in
  * @param remoteAddress the client's host and port

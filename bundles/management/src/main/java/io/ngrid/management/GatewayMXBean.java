@@ -75,22 +75,23 @@ public interface GatewayMXBean {
     @Description(value = "Transactions that were rolled back.", unit = "transactions")
     long getRollbacks();
 
-    @Description(value = "Shows the 100 oldest connections that match a text.", reads = true)
+    @Description(value = "Shows up to 100 connections of all nodes that match a text.", reads = true)
     String findConnections(
             @Description("Part of an ID, client ID, user, address or product; empty for all.") String text);
 
     @Description(value = "Shows a connection with its producers, consumers and browsers.", reads = true)
-    String showConnection(@Description("ID of the connection, such as amqp-17.") String id);
+    String showConnection(@Description("ID of the connection, such as amqp-17@node-1.") String id);
 
-    @Description(value = "Returns the connections that match a text, oldest first.", reads = true)
+    @Description(value = "Returns this node's connections that match a text, oldest first.", reads = true)
     List<ConnectionInfo> readConnections(
             @Description("Part of an ID, client ID, user, address or product; empty for all.") String text,
             @Description("Maximum number of connections, at least 1.") int max);
 
     @Description(value = "Returns the producers, consumers and browsers of a connection.", reads = true)
-    List<LinkInfo> readLinks(@Description("ID of the connection, such as amqp-17.") String id);
+    List<LinkInfo> readLinks(@Description("ID of the connection, such as amqp-17@node-1.") String id);
 
-    @Description("Closes a connection. Its transactions are rolled back, and its unsettled messages are redelivered."
-            + " The client may connect again.")
-    String closeConnection(@Description("ID of the connection, such as amqp-17.") String id);
+    @Description(
+            "WARNING: interrupts a client. Closes a connection. Its transactions are rolled back, and its unsettled messages are redelivered."
+                    + " The client may connect again.")
+    String closeConnection(@Description("ID of the connection, such as amqp-17@node-1.") String id);
 }

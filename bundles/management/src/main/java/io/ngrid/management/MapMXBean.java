@@ -35,12 +35,12 @@ public interface MapMXBean {
     String getText(@Description("The key, as 'keys' shows it.") String key);
 
     @Description(
-            "Puts a value and returns the previous one, or null. Requires the string, bytes, json or ngrid.amqp codec.")
+            "WARNING: overwrites data. Puts a value and returns the previous one, or null. Requires the string, bytes, json or ngrid.amqp codec.")
     @Nullable
     String putText(@Description("The key.") String key, @Description("The new value.") String value);
 
     @Description(
-            "Removes a key and returns its value, or null. Requires the string, bytes, json or ngrid.amqp key codec.")
+            "WARNING: loses data. Removes a key and returns its value, or null. Requires the string, bytes, json or ngrid.amqp key codec.")
     @Nullable
     String removeText(@Description("The key.") String key);
 
@@ -59,7 +59,8 @@ public interface MapMXBean {
             @Description("Maximum number of keys, 1 to 1,000.") int max);
 
     @Description(
-            "Deletes this map on all nodes. A non-empty map is deleted only with force, and its entries are" + " lost.")
+            "WARNING: loses data. JConsole fills in true for force. Deletes this map on all nodes. A non-empty map is deleted only with force, and its entries are"
+                    + " lost.")
     void delete(@Description("Whether to delete the map even if it has entries.") boolean force);
 
     @Description(

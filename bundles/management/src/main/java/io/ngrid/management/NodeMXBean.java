@@ -225,8 +225,9 @@ public interface NodeMXBean {
     String transferLeadership(
             @Description("ID of the new leader; empty for the ready voter with the highest ID.") String nodeId);
 
-    @Description("Immediately raises the feature level to the highest that all nodes support, without waiting for"
-            + " upgrade.settle. No node can be downgraded afterwards.")
+    @Description(
+            "WARNING: cannot be undone. Immediately raises the feature level to the highest that all nodes support, without waiting for"
+                    + " upgrade.settle. No node can be downgraded afterwards.")
     String upgrade();
 
     @Description(
@@ -245,19 +246,21 @@ public interface NodeMXBean {
     @Description("Promotes a learner that has caught up to a voter, replacing the node's lost storage if it had one.")
     String promote(@Description("ID of the learner.") String nodeId);
 
-    @Description("Removes a node from the cluster. Calls on that node fail afterwards.")
+    @Description(
+            "WARNING: the node stops serving. Removes a node from the cluster. Calls on that node fail afterwards.")
     String remove(@Description("ID of a voter or learner.") String nodeId);
 
-    @Description("Sets the number of disks that must hold a write before it is acknowledged: majority, or 1 to the"
-            + " number of voters.")
+    @Description(
+            "WARNING: fewer than a majority can lose writes. Sets the number of disks that must hold a write before it is acknowledged: majority, or 1 to the"
+                    + " number of voters.")
     String changeReplicationQuorum(@Description("'majority', or a number of disks.") String quorum);
 
     @Description(
-            "Raises the feature level like 'upgrade', but ignores disconnected voters. If they return with an older version, they are rejected until they are upgraded.")
+            "WARNING: cannot be undone. Raises the feature level like 'upgrade', but ignores disconnected voters. If they return with an older version, they are rejected until they are upgraded.")
     String upgradeWithoutAbsent();
 
     @Description(
-            "Recovers from permanent quorum loss: this node becomes a single-node cluster at its next start. Writes that only the missing nodes have are lost.")
+            "WARNING: can lose data. Recovers from permanent quorum loss: this node becomes a single-node cluster at its next start. Writes that only the missing nodes have are lost.")
     String forceRecover(
             @Description("Empty for a dry run; 'yes-lose-what-only-missing-nodes-have' to recover.")
                     String confirmation);

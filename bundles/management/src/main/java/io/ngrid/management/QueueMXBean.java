@@ -9,6 +9,10 @@ public interface QueueMXBean {
     @Description("Name of the queue.")
     String getName();
 
+    /** @since 1.6 */
+    @Description("What applications call it: its address, or the topic, name and client ID of a subscription.")
+    String getDisplayName();
+
     @Description("Codec of the elements.")
     String getCodec();
 
@@ -142,7 +146,8 @@ public interface QueueMXBean {
             @Description("The element.") String text,
             @Description("Options, as for offerTextWith; may be empty.") String options);
 
-    @Description("Removes and returns the head, or null if the queue is empty. Binary data is shown in hexadecimal.")
+    @Description(
+            "WARNING: consumes an element. Removes and returns the head, or null if the queue is empty. Binary data is shown in hexadecimal.")
     @Nullable
     String pollText();
 
@@ -162,11 +167,12 @@ public interface QueueMXBean {
             + " room. Returns the number moved.")
     long redrive(@Description("Maximum number of dead letters.") long max);
 
-    @Description("Removes all elements.")
+    @Description("WARNING: loses data. Removes all elements.")
     void purge();
 
-    @Description("Deletes this queue on all nodes. A non-empty queue is deleted only with force, and its elements"
-            + " and dead letters are lost.")
+    @Description(
+            "WARNING: loses data. JConsole fills in true for force. Deletes this queue on all nodes. A non-empty queue is deleted only with force, and its elements"
+                    + " and dead letters are lost.")
     void delete(@Description("Whether to delete the queue even if it has elements or dead letters.") boolean force);
 
     @Description("Stops polls and deliveries on all nodes until 'resume', also across restarts. Offers continue.")
@@ -211,7 +217,7 @@ public interface QueueMXBean {
             @Description("Sequence of the element, as the show operations list it.") long sequence,
             @Description("Name of a queue with a compatible codec.") String targetQueue);
 
-    @Description("Deletes one element in any state.")
+    @Description("WARNING: loses data. Deletes one element in any state.")
     String deleteElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
 
     @Description(
@@ -296,7 +302,7 @@ public interface QueueMXBean {
                     long confirmedMatches);
 
     @Description(
-            "Deletes the matches of a search. Waits for the end, and fails with the counts if the result is partial.")
+            "WARNING: loses data. Deletes the matches of a search. Waits for the end, and fails with the counts if the result is partial.")
     String deleteMatches(
             @Description("ID of the search, from startSearch.") String search,
             @Description("Number of matches, as showSearch reports it. Nothing is changed if it differs.")

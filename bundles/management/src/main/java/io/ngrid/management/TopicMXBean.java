@@ -53,7 +53,8 @@ public interface TopicMXBean {
                             "Keys of a queue's configuration file, as in 'filter=region=eu; capacity=1000'; empty for the defaults.")
                     String settings);
 
-    @Description("Deletes this topic and its subscriptions on all nodes.")
+    @Description(
+            "WARNING: loses data. JConsole fills in true for force. Deletes this topic and its subscriptions on all nodes.")
     void delete(
             @Description("Whether to delete it even if it has durable subscriptions, whose elements are then lost.")
                     boolean force);

@@ -24,6 +24,13 @@ abstract class ConfirmedCommand extends NodeCommand {
         }
     }
 
+    /** Prints a remark about a result, unless it is empty. */
+    static void remark(Output out, String text) {
+        if (!text.isEmpty()) {
+            out.note(text);
+        }
+    }
+
     /** Counts the ready, delayed and in-flight elements of a queue, for a prompt. */
     final long elementCount(String queue) {
         NodeStatus.QueueView status = queueStatus(queue);

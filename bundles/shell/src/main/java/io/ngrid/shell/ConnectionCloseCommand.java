@@ -13,7 +13,11 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description =
                 "Closes a remote client's connection, which rolls back its transactions and redelivers its unsettled messages")
 public final class ConnectionCloseCommand extends ConfirmedCommand {
-    @Argument(index = 0, name = "connection", required = true, description = "ID of the connection, such as amqp-17")
+    @Argument(
+            index = 0,
+            name = "connection",
+            required = true,
+            description = "ID of the connection, such as amqp-17@node-1")
     @Completion(ConnectionCompleter.class)
     private String id;
 

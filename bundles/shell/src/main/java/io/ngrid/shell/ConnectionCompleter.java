@@ -21,7 +21,7 @@ public final class ConnectionCompleter implements Completer {
     public int complete(Session session, CommandLine commandLine, List<String> candidates) {
         List<String> ids = management == null
                 ? List.of()
-                : management.connections(CurrentUser.actor()).list("", "").stream()
+                : management.connections(CurrentUser.actor()).listAll("", "").connections().stream()
                         .map(ConnectionSummary::id)
                         .toList();
         return new StringsCompleter(ids).complete(session, commandLine, candidates);

@@ -12,7 +12,11 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         name = "connection-info",
         description = "Shows a remote client's connection with its producers, consumers and browsers")
 public final class ConnectionInfoCommand extends TableCommand {
-    @Argument(index = 0, name = "connection", required = true, description = "ID of the connection, such as amqp-17")
+    @Argument(
+            index = 0,
+            name = "connection",
+            required = true,
+            description = "ID of the connection, such as amqp-17@node-1")
     @Completion(ConnectionCompleter.class)
     private String id;
 

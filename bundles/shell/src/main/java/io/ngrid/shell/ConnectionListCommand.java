@@ -1,6 +1,8 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -12,7 +14,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "connection-list",
-        description = "Lists the connections of remote clients to this node, oldest first")
+        description = "Lists the connections of remote clients to all nodes, by node and oldest first")
 public final class ConnectionListCommand extends TableCommand {
     @Option(name = "--max", description = "Maximum number of connections to show")
     private int max = 100;
@@ -36,12 +38,20 @@ public final class ConnectionListCommand extends TableCommand {
         if (max < 1) {
             throw new IllegalArgumentException("--max " + max + " is not allowed; allowed: 1 or more");
         }
-        List<ConnectionSummary> matching = connections().list(text, destination).stream()
+        ConnectionOperations.Listing all = connections().listAll(text, destination);
+        List<ConnectionSummary> matching = all.connections().stream()
                 .filter(connection -> !blocked || connection.blockedProducers() > 0)
                 .toList();
-        List<ConnectionSummary> shown = matching.stream().limit(max).toList();
-        String empty = monitoring().gateways().isEmpty() ? ConnectionTables.NO_GATEWAY : "no connections on this node";
+        List<ConnectionSummary> shown = new ArrayList<>(matching.subList(0, Math.min(max, matching.size())));
+        if (isJson() || !isFormatted()) { // a script gets no notes, and must not take the list for complete
+            all.missing()
+                    .forEach(missing -> shown.add(new ConnectionSummary(
+                            "?@" + missing.node(), "", "-", "-", missing.describe(), -1, 0, 0, 0, 0, 0, 0)));
+        }
+        String empty =
+                monitoring().gateways().isEmpty() ? "no connections; " + ConnectionTables.NO_GATEWAY : "no connections";
         report(out, shown, ConnectionTables.connections(shown).whenEmpty(empty));
+        all.missing().forEach(missing -> note(out, missing.describe()));
         if (matching.size() > max) {
             note(out, "(--max " + matching.size() + " shows all connections)");
         }

@@ -25,6 +25,6 @@ public final class ConsumerListCommand extends TableCommand {
         List<ConsumerReport> consumers = monitoring().consumers().stream()
                 .filter(consumer -> name == null || consumer.queue().equals(name))
                 .toList();
-        report(out, consumers, QueueTables.consumers(consumers));
+        report(out, consumers, QueueTables.consumers(consumers, monitoring().queues()));
     }
 }

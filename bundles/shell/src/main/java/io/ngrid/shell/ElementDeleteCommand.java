@@ -26,7 +26,7 @@ public final class ElementDeleteCommand extends ConfirmedCommand {
         String state = Formats.word(queues().element(queue, sequence).state());
         confirm(
                 "Delete the " + state + " element " + sequence + " of queue " + queue,
-                () -> queues().deleteElement(queue, sequence),
+                () -> remark(out, queues().deleteElement(queue, sequence).replaceFirst("^deleted(; )?", "")),
                 out);
     }
 }

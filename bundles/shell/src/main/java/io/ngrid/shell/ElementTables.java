@@ -69,6 +69,8 @@ final class ElementTables {
         boolean hasOptions = elements.stream()
                 .anyMatch(element ->
                         !element.orderingKey().isEmpty() || !element.headers().isEmpty());
+        boolean hasTypes =
+                elements.stream().anyMatch(element -> !element.messageType().isEmpty());
         boolean hasPriorities = elements.stream().anyMatch(ElementView::hasPriority);
         boolean hasTtls = elements.stream().anyMatch(element -> element.ttlMillis() >= 0);
         boolean hasBlockers = elements.stream().anyMatch(element -> element.blockedBy() >= 0);
@@ -108,6 +110,9 @@ final class ElementTables {
             columns.add(preview("Holder", allHeld ? 0 : 4).notScripted());
             columns.add(number("Held for", allHeld ? 0 : 4).notScripted());
         }
+        if (hasTypes) {
+            columns.add(name("Type", 2).notScripted());
+        }
         Table table = new Table(columns.toArray(Column[]::new));
         for (ElementView element : elements) {
             Content content = element.content();
@@ -137,6 +142,9 @@ final class ElementTables {
             if (hasHolders) {
                 row.add(orDash(element.holder()));
                 row.add(duration(element.heldMillis()));
+            }
+            if (hasTypes) {
+                row.add(orDash(element.messageType()));
             }
             table.row(row.toArray());
         }
@@ -171,7 +179,12 @@ final class ElementTables {
         if (element.heldMillis() >= 0) {
             table.row("Holder", orDash(element.holder())).row("Held for", duration(element.heldMillis()));
         }
-        headers(element).forEach(header -> table.row("Header", header));
+        if (!element.messageType().isEmpty()) {
+            table.row("Message type", element.messageType());
+        }
+        new TreeMap<>(element.headers())
+                .forEach((name, value) ->
+                        table.row("Header", new Cell(name + "=" + value, element.typed(name) + "=" + value)));
         return content.note().isEmpty() ? table : table.row("Note", content.note());
     }
 

@@ -27,7 +27,7 @@ public final class QueueDeleteCommand extends ConfirmedCommand {
         confirm(
                 "Delete queue " + queue + " with " + Units.count(elementCount(queue), "element")
                         + " and its dead letters on all nodes",
-                () -> queues().delete(queue, true),
+                () -> remark(out, queues().delete(queue, true)),
                 out);
     }
 }

@@ -23,7 +23,7 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
     void run(Output out) {
         confirm(
                 "Drop the " + Units.count(elementCount(queue), "element") + " of queue " + queue + " on all nodes",
-                () -> queues().purge(queue),
+                () -> remark(out, queues().purge(queue)),
                 out);
     }
 }

@@ -21,6 +21,7 @@ import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +37,9 @@ final class QueueTables {
                 summaries.stream().collect(Collectors.toMap(QueueSummary::name, QueueSummary::consumers));
         boolean anyBlocked =
                 status.queues().stream().anyMatch(queue -> queue.deliveries().blocked() > 0);
-        Table table = new Table(
+        boolean anyRenamed =
+                status.queues().stream().anyMatch(queue -> !queue.displayName().equals(queue.name()));
+        List<Column> columns = new ArrayList<>(List.of(
                 name("Queue", 0),
                 name("Codec", 5),
                 number("Size", 0),
@@ -58,11 +61,15 @@ final class QueueTables {
                 number("Consumers", 1).notScripted(),
                 name("Paused", WIDE_ONLY).notScripted(),
                 number("Blocked", WIDE_ONLY).notScripted(),
-                number("Scheduled", WIDE_ONLY).notScripted());
+                number("Scheduled", WIDE_ONLY).notScripted()));
+        if (anyRenamed) {
+            columns.add(name("Also known as", 15).notScripted());
+        }
+        Table table = new Table(columns.toArray(Column[]::new));
         for (NodeStatus.QueueView queue : status.queues()) {
             NodeStatus.DeliveryView deliveries = queue.deliveries();
-            table.row(
-                    new Cell(queue.name(), queue.name() + (queue.paused() ? " (paused)" : "")),
+            List<Object> row = new ArrayList<>(List.of(
+                    new Cell(queue.name(), queue.displayName() + (queue.paused() ? " (paused)" : "")),
                     queue.codec(),
                     queue.size(),
                     queue.capacity() == Long.MAX_VALUE ? "-" : queue.capacity(),
@@ -83,7 +90,11 @@ final class QueueTables {
                     consumers.getOrDefault(queue.name(), 0),
                     queue.paused(),
                     deliveries.blocked(),
-                    deliveries.delayed() - deliveries.blocked());
+                    deliveries.delayed() - deliveries.blocked()));
+            if (anyRenamed) { // each reader gets the name that the first column lacks
+                row.add(queue.displayName().equals(queue.name()) ? DASH : new Cell(queue.displayName(), queue.name()));
+            }
+            table.row(row.toArray());
         }
         return table.whenEmpty("no queues");
     }
@@ -149,6 +160,9 @@ final class QueueTables {
                             "element " + blocker.sequence() + ", " + Units.count(blocker.attempts(), "attempt")
                                     + (blocker.inFlight() ? ", in flight" : "")));
         }
+        if (!queue.displayName().equals(queue.name())) {
+            table.row("Also known as", queue.displayName());
+        }
         if (queue.paused()) {
             table.row("Paused", new Cell("true", "yes: nothing is delivered until ngrid:queue-resume " + queue.name()));
         }
@@ -162,7 +176,9 @@ final class QueueTables {
                 : maxDeliveries == 0 ? "-" : maxDeliveries;
     }
 
-    static Table consumers(List<ConsumerReport> consumers) {
+    static Table consumers(List<ConsumerReport> consumers, List<QueueSummary> queues) {
+        Map<String, String> names =
+                queues.stream().collect(Collectors.toMap(QueueSummary::name, QueueSummary::displayName));
         boolean anyHeld = consumers.stream().anyMatch(consumer -> consumer.held() > 0);
         Table table = new Table(
                 name("Queue", 0),
@@ -179,7 +195,7 @@ final class QueueTables {
         for (ConsumerReport consumer : consumers) {
             Latency handling = consumer.handling();
             table.row(
-                    consumer.queue(),
+                    new Cell(consumer.queue(), names.getOrDefault(consumer.queue(), consumer.queue())),
                     consumer.node(),
                     orDash(consumer.bundle()),
                     duration(consumer.idleMillis()),

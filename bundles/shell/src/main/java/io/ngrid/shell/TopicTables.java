@@ -29,7 +29,7 @@ final class TopicTables {
                 number("Unrouted", 0).notScripted());
         for (TopicSummary topic : topics) {
             table.row(
-                    topic.name(),
+                    new Cell(topic.name(), topic.getDisplayName()),
                     topic.codec(),
                     topic.published(),
                     rate(topic.publishedPerSecond()),
@@ -61,7 +61,7 @@ final class TopicTables {
                 number("Consumers", 1));
         for (QueueSummary queue : topic.subscriptions()) {
             table.row(
-                    queue.name(),
+                    new Cell(queue.name(), queue.displayName()),
                     orDash(queue.filter()),
                     queue.size(),
                     queue.dead(),

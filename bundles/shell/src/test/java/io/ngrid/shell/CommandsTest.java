@@ -11,6 +11,7 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ConnectionDetail;
+import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
@@ -57,7 +58,8 @@ class CommandsTest {
     private final List<String> calls = new ArrayList<>();
 
     /** The results of the service's methods by name. An exception is thrown. */
-    private final Map<String, Object> results = new HashMap<>(Map.of("gateways", List.of()));
+    private final Map<String, Object> results =
+            new HashMap<>(Map.of("gateways", List.of(), "purge", "", "delete", "", "deleteElement", "deleted"));
 
     private DeliverySettings settings = DeliverySettings.UNSET;
     private long size = 7;
@@ -179,7 +181,7 @@ class CommandsTest {
 
     @Test
     void withoutAGatewayTheCommandsSaySo() {
-        results.put("list", List.of());
+        results.put("listAll", new ConnectionOperations.Listing(List.of(), List.of()));
         assertThat(run(new ConnectionListCommand())).endsWith(ConnectionTables.NO_GATEWAY);
         assertThat(run(new GatewayInfoCommand())).endsWith(ConnectionTables.NO_GATEWAY);
         assertThat(run(new ConnectionListCommand(), "noFormat", true)).isEmpty();
@@ -222,10 +224,12 @@ class CommandsTest {
     @Test
     void connectionListIsBoundedAndFitsATerminal() {
         results.put(
-                "list",
-                IntStream.rangeClosed(1, 10_000)
-                        .mapToObj(i -> connection(i, i == 777 ? 1 : 0))
-                        .toList());
+                "listAll",
+                new ConnectionOperations.Listing(
+                        IntStream.rangeClosed(1, 10_000)
+                                .mapToObj(i -> connection(i, i == 777 ? 1 : 0))
+                                .toList(),
+                        List.of()));
         assertThat(run(new ConnectionListCommand(), "noFormat", true).lines()).hasSize(100);
         assertThat(run(new ConnectionListCommand(), "noFormat", true, "blocked", true)
                         .lines())
@@ -235,9 +239,26 @@ class CommandsTest {
         assertThatThrownBy(() -> run(new ConnectionListCommand(), "max", 0)).hasMessageContaining("1 or more");
         width = 80;
         String shown = run(new ConnectionListCommand(), "text", "ali", "destination", ORDERS);
-        assertThat(calls).anyMatch(call -> call.endsWith("list[ali, orders]"));
+        assertThat(calls).anyMatch(call -> call.endsWith("listAll[ali, orders]"));
         assertThat(shown).contains("Blocked", "--max 10000").doesNotContain("\u001b");
         assertThat(shown.lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void connectionListNamesAMissingNodeForPeopleAndScripts() {
+        results.put(
+                "listAll",
+                new ConnectionOperations.Listing(
+                        List.of(connection(1, 0)),
+                        List.of(new ConnectionOperations.Missing("node-3", "it is unreachable"))));
+        run(new ConnectionListCommand());
+        assertThat(errors.toString(StandardCharsets.UTF_8))
+                .contains("connections of node-3 are missing: it is unreachable");
+        assertThat(run(new ConnectionListCommand(), "noFormat", true).lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("?@node-3");
     }
 
     @Test

@@ -321,7 +321,8 @@ class TablesTest {
     @Test
     void showsWhatConsumersHoldButLeavesPipedColumnsUnchanged() {
         Table table = QueueTables.consumers(
-                List.of(new ConsumerReport("reports", "node-1", "shop [7]", 1, Latency.NONE, 0, 4, 61, 360_000)));
+                List.of(new ConsumerReport("reports", "node-1", "shop [7]", 1, Latency.NONE, 0, 4, 61, 360_000)),
+                List.of());
         assertThat(onTerminal(table)).containsPattern("4 +6 min +61");
         assertThat(print(table, false).split("\t")).hasSize(8);
     }
@@ -498,7 +499,7 @@ class TablesTest {
                 NodeTables.files(
                         new StorageReport(List.of(new FileCheck(name, text, 1, 2, FileCheck.Verdict.TORN, text)))),
                 QueueTables.list(STATUS, List.of()),
-                QueueTables.consumers(List.of(new ConsumerReport(name, name, name, 1, Latency.NONE))),
+                QueueTables.consumers(List.of(new ConsumerReport(name, name, name, 1, Latency.NONE)), List.of()),
                 ElementTables.list(List.of(element)),
                 ElementTables.details(element),
                 ElementTables.deadLetters(List.of(new DeadLetter(1, 2, text, name, Duration.ofDays(3)))),

@@ -125,6 +125,9 @@ public final class FeatureLevel {
     /** Topics count the publications that reach no subscription. */
     public static final int UNROUTED_COUNT = 11;
 
+    /** The management services of the nodes can ask each other, as for their connections. */
+    public static final int PEER_QUESTIONS = 11;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 11;
 

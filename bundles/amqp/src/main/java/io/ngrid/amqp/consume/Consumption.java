@@ -60,7 +60,7 @@ final class Consumption {
         Reader reader = feed.isBrowsing()
                 ? new BrowsingReader(grid, feed)
                 : new LeasingReader(grid, feed, Leases.duration(client), exclusions);
-        leases = new Leases(client, grid, feed);
+        leases = new Leases(client, grid, feed, () -> client.loop(link).execute(this::revoke));
         settler = new Settler(client, grid, feed, leases, exclusions);
         outcomes = new Outcomes(client, feed, leases, settler, exclusions, this::resume);
         dispatcher = new Dispatcher(
@@ -107,6 +107,19 @@ final class Consumption {
 
     private void resume() {
         dispatcher.wake();
+    }
+
+    /** Tells NGrid's factory which messages to skip. They stay unsettled, because its application may just have taken one. */
+    private void revoke() {
+        if (closed || !client.isOpen() || client.dialect() != Dialect.NGRID_JMS) {
+            return;
+        }
+        for (OutgoingDelivery delivery : link.unsettled()) {
+            Lease lease = delivery.getLinkedResource(Lease.class);
+            if (lease != null && lease.revoked && !lease.taken && delivery.getState() == null) {
+                delivery.disposition(Released.getInstance(), false);
+            }
+        }
     }
 
     private void onDisposition(OutgoingDelivery delivery) {
@@ -164,9 +177,10 @@ final class Consumption {
                 ? transactions.get(state.getTxnId())
                 : null;
         boolean wasTaken = lease.taken;
+        boolean isSkipped = lease.revoked && !wasTaken && outcome instanceof Released && client.dialect() == Dialect.NGRID_JMS;
         lease.withClient = false;
         leases.take(lease);
-        if (!wasTaken && !(outcome instanceof Released && stopped)) {
+        if (!wasTaken && !isSkipped && !(outcome instanceof Released && stopped)) {
             dispatcher.onProgress(transaction != null);
         }
         transactions.buffers().decided(link, delivery, transaction != null);
@@ -184,7 +198,8 @@ final class Consumption {
                             feed, leases, outcomes, lease, outcome, confirm, () -> retain(delivery, lease)),
                     null);
         }
-        dispatcher.onDecision(transaction != null);
+        if (isSkipped) { // it says nothing about how the application acknowledges
+ dispatcher.wake(); } else { dispatcher.onDecision(transaction != null); }
         if (transaction != null && lease.stale && lease.group != null && client.dialect() != Dialect.NGRID_JMS) {
             endIfRepeated(lease);
         }

@@ -16,6 +16,9 @@ final class Lease {
     /** Whether it has expired, or an earlier message of its group was returned. It must not be acknowledged then. */
     boolean stale;
 
+    /** Whether the client should be told not to start it: its lease has ended in the cluster, or could not be renewed. */
+    boolean revoked;
+
     /** Whether the client has decided on it, or has reported with the state {@code received} that its application has it. */
     boolean taken;
 

@@ -7,6 +7,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** What one consumer holds. It renews the leases until they are settled. Use it only on the connection's loop. */
@@ -30,12 +32,17 @@ final class Leases {
     private static final Duration MAX_LEASE = Duration.ofSeconds(10);
 
     private static final int MAX_NAME = 60;
+
+    /** The room for the names and the ID in the text of a holder. */
+    private static final int MAX_VARIABLE = 160;
+
     private static final Duration RETRY = Duration.ofMillis(250);
 
     private final Client client;
     private final Grid grid;
     private final Feed feed;
     private final String holder;
+    private final Runnable onRevoked;
     private final Set<Lease> held = new LinkedHashSet<>();
 
     /** The valid leases of each group by sequence. The groups are in the order in which they were last followed. */
@@ -45,6 +52,9 @@ final class Leases {
     private final Set<String> unfollowed = new HashSet<>();
 
     private final CompletableFuture<@Nullable Void> empty = new CompletableFuture<>();
+    /** Set from the start of a renewal until one succeeds. */
+    private @Nullable Future<?> overdue;
+
     private long interruptions;
     private int suspects;
     private int untaken;
@@ -52,19 +62,23 @@ final class Leases {
     private boolean renewing;
     private boolean closed;
 
-    Leases(Client client, Grid grid, Feed feed) {
+    Leases(Client client, Grid grid, Feed feed, Runnable onRevoked) {
+        this.onRevoked = onRevoked;
         this.client = client;
         this.grid = grid;
         this.feed = feed;
-        this.holder = "AMQP client " + shortened(client.containerId()) + " (user " + shortened(client.user())
-                + ", connection amqp-" + client.id() + ")";
+        GatewayNode node = grid.node();
+        String id = "amqp-" + client.id() + (node == null ? "" : "@" + node.id().value());
+        int max = Math.min(MAX_NAME, (MAX_VARIABLE - id.length()) / 2);
+        this.holder = "AMQP client " + shortened(client.containerId(), max) + " (user " + shortened(client.user(), max)
+                + ", connection " + id + ")";
     }
 
-    /** Keeps the connection's number within the length to which a holder is truncated. */
-    private static String shortened(String name) {
-        return name.codePointCount(0, name.length()) <= MAX_NAME
+    /** Keeps the connection's ID within the length to which a holder is truncated. */
+    private static String shortened(String name, int max) {
+        return name.codePointCount(0, name.length()) <= max
                 ? name
-                : name.substring(0, name.offsetByCodePoints(0, MAX_NAME)) + "...";
+                : name.substring(0, name.offsetByCodePoints(0, max)) + "...";
     }
 
     /** Describes the client to operators. */
@@ -98,12 +112,16 @@ final class Leases {
         if (!held.isEmpty()) { // a client is taken to work on its oldest message, and to have prefetched the others
             held.iterator().next().delivery.reportHolder(holder, true);
         }
+        leaveGroup(lease);
+        if (closed && held.isEmpty()) {
+            empty.complete(null);
+        }
+    }
+
+    private void leaveGroup(Lease lease) {
         NavigableMap<Long, Lease> group = groups.get(lease.group);
         if (group != null && group.remove(lease.delivery.sequence(), lease)) {
             removeIfEmpty(lease.group, group);
-        }
-        if (closed && held.isEmpty()) {
-            empty.complete(null);
         }
     }
 
@@ -233,7 +251,15 @@ final class Leases {
         List<Lease> all = List.copyOf(held);
         if (all.isEmpty()) {
             renewing = false;
+            cancelOverdue();
             return;
+        }
+        if (overdue == null) {
+            // A node that is cut off does not learn what operators do on the others.
+            overdue = client.loop().schedule(MAX_LEASE, () -> {
+                held.forEach(lease -> lease.revoked = true);
+                onRevoked.run();
+            });
         }
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int first = 0; first < all.size(); first += NGridNode.MAX_PARTS) {
@@ -241,7 +267,20 @@ final class Leases {
         }
         var unused = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
                 .whenCompleteAsync(
-                        (ignored, failure) -> renewAfter(failure == null ? interval() : RETRY), client.loop());
+                        (ignored, failure) -> {
+                            if (failure == null) {
+                                cancelOverdue();
+                            }
+                            renewAfter(failure == null ? interval() : RETRY);
+                        },
+                        client.loop());
+    }
+
+    private void cancelOverdue() {
+        if (overdue != null) {
+            overdue.cancel(false);
+            overdue = null;
+        }
     }
 
     private CompletableFuture<?> renew(List<Lease> leases) {
@@ -251,8 +290,19 @@ final class Leases {
         Duration duration = duration(client);
         return grid.call(deliveries.size(), node -> feed.queue(node).extendAllAsync(deliveries, duration))
                 .thenAcceptAsync(
-                        stale -> stale.forEach(
-                                delivery -> Objects.requireNonNull(byDelivery.get(delivery)).stale = true),
+                        stale -> {
+                            stale.forEach(delivery -> ended(Objects.requireNonNull(byDelivery.get(delivery))));
+                            if (!stale.isEmpty()) {
+                                onRevoked.run();
+                            }
+                        },
                         client.loop());
+    }
+
+    /** Its return must not take the later messages of its group along: if their leases have ended too, the cluster says so. */
+    private void ended(Lease lease) {
+        lease.stale = true;
+        lease.revoked = true;
+        leaveGroup(lease);
     }
 }

@@ -166,7 +166,8 @@ final class DurableSubscriptions {
                                     node.featureLevel());
             HeaderFilter filter = HeaderFilter.selector(Selectors.text(selector));
             node.subscribe(
-                    settings.with(settings.deliveries().withTopic(topic).withFilter(filter)), rules.provenance(shared));
+                    settings.with(settings.deliveries().withTopic(topic).withFilter(filter)),
+                    rules.provenance(id, shared));
         }
         return plan.queue();
     }

@@ -9,6 +9,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.gateway.Subscription;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
@@ -24,8 +25,19 @@ final class SubscriptionRules {
     }
 
     /** That of a subscription that this client creates. */
-    Provenance provenance(boolean shared) {
-        return new Provenance(shared ? Provenance.Kind.SHARED : Provenance.Kind.UNSHARED, user);
+    Provenance provenance(SubscriptionId id, boolean shared) {
+        String clientId = id.name().isEmpty() ? "" : Objects.requireNonNullElse(id.clientId(), "");
+        return new Provenance(
+                shared ? Provenance.Kind.SHARED : Provenance.Kind.UNSHARED,
+                user,
+                shortened(clientId),
+                shortened(id.name()));
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= Provenance.MAX_USER
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, Provenance.MAX_USER / 2 - 2)) + "...";
     }
 
     /** @param shared whether the client asks for a shared subscription, which does not make an unshared one shared */

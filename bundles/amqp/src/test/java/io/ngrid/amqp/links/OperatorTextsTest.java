@@ -4,21 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.management.service.ManagementService;
+import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.SearchFormat;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.SearchOperations.Cause;
 import io.ngrid.spi.admin.SearchOperations.Query;
+import io.ngrid.spi.gateway.Subscription;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
+import jakarta.jms.Message;
+import jakarta.jms.Session;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.qpid.protonj2.client.Receiver;
 import org.apache.qpid.protonj2.client.ReceiverOptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The management service relies on texts of the AMQP server, but neither bundle can import a constant of the other. */
 class OperatorTextsTest extends LinksFixture {
@@ -72,6 +86,81 @@ class OperatorTextsTest extends LinksFixture {
                     .map(Cause::cause)
                     .containsExactlyElementsOf(
                             descriptions.stream().map(start::concat).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"string", "ngrid.amqp"})
+    void elementsShowTheTypesOfMessagesAndProperties(String codec) throws Exception {
+        name += codec;
+        cluster.node(1).createQueue(QueueSettings.of(name, codec));
+        Session session = session();
+        Message message = session.createTextMessage("x".repeat(300));
+        message.setIntProperty("count", 7);
+        message.setShortProperty("small", (short) 7);
+        message.setStringProperty("text", "7".repeat(300));
+        message.setBooleanProperty("urgent", true);
+        producer(session).send(message);
+        producer(session).send(session.createBytesMessage());
+        cluster.proton(1)
+                .openSender(name)
+                .send(org.apache.qpid.protonj2.client.Message.create("plain"))
+                .awaitAccepted();
+
+        try (ManagementService service = new ManagementService((NodeView) cluster.node(1), List::of)) {
+            List<ElementView> elements = service.queues(OPERATOR)
+                    .elements(name, ElementState.READY, 0, 9)
+                    .elements();
+            assertThat(elements)
+                    .map(ElementView::messageType)
+                    .containsExactly("TextMessage", "BytesMessage", "AMQP string");
+            assertThat(elements.get(0).propertyTypes())
+                    .isEqualTo(Map.of("count", "int", "small", "short", "text", "string", "urgent", "boolean"));
+        }
+    }
+
+    @Test
+    void destinationsShowTheNamesThatClientsUse() throws Exception {
+        Session session = session("jms.clientID=shop%2F1");
+        session.createConsumer(session.createQueue("orders/eu"));
+        session.createDurableConsumer(session.createTopic("bk/news"), "all.of\nit");
+        NodeView view = (NodeView) cluster.node(1);
+        view.statusNow();
+
+        try (ManagementService service = new ManagementService(view, List::of)) {
+            assertThat(service.monitoring().queues())
+                    .map(QueueSummary::displayName)
+                    .contains("orders/eu", "orders/eu.dlq", "bk/news: all.of\\nit (client shop/1)");
+            assertThat(service.json().write(service.monitoring().topics())).contains("\"displayName\":\"bk/news\"");
+        }
+        QueueSettings old = QueueSettings.of("bk_x2F_news.bk_client_1.all-0d7a44900b0b1628", "string")
+                .with(DeliverySettings.UNSET.withTopic("bk_x2F_news").withFilter(HeaderFilter.selector("TRUE")));
+        assertThat(new Subscription(old, 1, null).displayName()).isEqualTo("bk/news: all (client bk_client_1)");
+    }
+
+    @Test
+    void changesReportWhatClientsHold() throws Exception {
+        DistributedQueue<String> queue = queue();
+        String target = queue(name + "-target", settings -> settings).name();
+        queue.addAll(numbers(0, 7));
+        receiver().addCredit(5);
+        awaitInFlight(queue, 5);
+
+        try (ManagementService service = new ManagementService((NodeView) cluster.node(1), List::of)) {
+            QueueOperations queues = service.queues(OPERATOR);
+            assertThat(queues.pause(name)).startsWith("paused; consumers already hold 5 elements");
+            assertThat(queues.deleteElement(name, 7)).isEqualTo("deleted");
+            assertThat(queues.deleteElement(name, 1)).startsWith("deleted; consumers already hold 1 element");
+            assertThat(queues.moveElement(name, 2, target)).contains("; consumers already hold 1 element");
+
+            SearchOperations searches = service.searches(OPERATOR);
+            String id = searches.start(new Query(name, Set.of(), "2", Set.of(SearchOperations.Field.CONTENT), ""))
+                    .id();
+            searches.status(id, Timeouts.HANG);
+            searches.apply(id, SearchOperations.Action.MOVE, target, 1);
+            assertThat(SearchFormat.result(SearchOperations.Action.MOVE, searches.status(id, Timeouts.HANG)))
+                    .contains("Consumers already hold 1 element");
+            assertThat(queues.purge(name)).startsWith("consumers already hold 2 elements");
         }
     }
 

@@ -5,10 +5,11 @@ import static io.ngrid.console.api.Route.monitor;
 import static io.ngrid.console.api.Route.result;
 import static io.ngrid.console.auth.Role.ADMIN;
 
+import io.ngrid.spi.admin.ConnectionOperations;
 import java.util.List;
 import java.util.Map;
 
-/** The routes for this node's gateways and the connections of their clients. None needs a quorum. */
+/** The routes for this node's gateways and the connections of all nodes. None needs a quorum. */
 final class ConnectionRoutes {
     static final List<Route> ALL = List.of(
             monitor(
@@ -34,6 +35,9 @@ final class ConnectionRoutes {
     private static Object list(Call call) {
         String filter = call.parameters().text("filter", "");
         String destination = call.parameters().text("destination", "");
-        return Listing.CONNECTIONS.pageOfMatches(call, call.connections().list(filter, destination).stream());
+        ConnectionOperations.Listing all = call.connections().listAll(filter, destination);
+        Map<String, Object> page = Listing.CONNECTIONS.pageOfMatches(call, all.connections().stream());
+        page.put("missing", all.missing());
+        return page;
     }
 }

@@ -76,7 +76,7 @@ record Listing<T>(String member, Function<T, String> name, Map<String, Comparato
     }
 
     /** Sorts and pages items that the caller has filtered. */
-    Object pageOfMatches(Call call, Stream<T> filtered) {
+    Map<String, Object> pageOfMatches(Call call, Stream<T> filtered) {
         Parameters parameters = call.parameters();
         Comparator<T> ascending = parameters.choice("sort", orders, "name");
         Comparator<T> order = parameters.choice("order", Map.of("asc", ascending, "desc", ascending.reversed()), "asc");

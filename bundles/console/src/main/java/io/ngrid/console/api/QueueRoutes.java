@@ -95,8 +95,7 @@ final class QueueRoutes {
     }
 
     private static Object purge(Call call) {
-        call.queues().purge(call.queue());
-        return result("purged");
+        return done("purged", call.queues().purge(call.queue()));
     }
 
     private static Object redrive(Call call) {
@@ -106,7 +105,11 @@ final class QueueRoutes {
     }
 
     private static Object delete(Call call) {
-        call.queues().delete(call.queue(), call.parameters().flag("force"));
-        return result("deleted");
+        return done(
+                "deleted", call.queues().delete(call.queue(), call.parameters().flag("force")));
+    }
+
+    private static Object done(String verb, String remark) {
+        return result(remark.isEmpty() ? verb : verb + "; " + remark);
     }
 }

@@ -59,6 +59,8 @@ final class Acknowledgements {
         boolean isEffective = true;
         if (message.skip == Prefetched.Skip.WITHDRAWN) {
             return;
+        } else if (message.skip == Prefetched.Skip.REVOKED) {
+            buffer.settle(message, ACK_TYPE.RELEASED);
         } else if (message.skip == Prefetched.Skip.UNREADABLE) {
             buffer.settle(message, ACK_TYPE.REJECTED);
         } else if (message.isWithdrawn()) {

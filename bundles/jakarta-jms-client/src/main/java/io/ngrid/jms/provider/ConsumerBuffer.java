@@ -1,6 +1,8 @@
 package io.ngrid.jms.provider;
 
 import jakarta.jms.Session;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import org.apache.qpid.jms.provider.exceptions.ProviderExceptionSupport;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
 import org.apache.qpid.proton.amqp.UnsignedLong;
 import org.apache.qpid.proton.amqp.messaging.Received;
+import org.apache.qpid.proton.amqp.messaging.Released;
 import org.apache.qpid.proton.engine.Delivery;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,9 @@ final class ConsumerBuffer {
 
     private volatile @Nullable AsyncResult stopping;
 
+    /** Belongs to the I/O thread. */
+    private @Nullable AsyncResult detaching;
+
     /** The message that a listener with automatic acknowledgement has not finished. */
     private volatile @Nullable Prefetched inListener;
 
@@ -50,6 +56,33 @@ final class ConsumerBuffer {
         this.link = link;
         this.info = link.getResourceInfo();
         this.connection = connection;
+        link.getEndpoint()
+                .setContext(Proxy.newProxyInstance(
+                        ConsumerBuffer.class.getClassLoader(),
+                        new Class<?>[] {AmqpEventSink.class},
+                        (proxy, method, arguments) -> onEvent(method, arguments)));
+    }
+
+    /** Passes an event to the link, and notices what Qpid JMS reports to nobody: a revocation, and the end of a deferred close. */
+    private @Nullable Object onEvent(Method method, Object @Nullable [] arguments) throws Throwable {
+        try {
+            return method.invoke(link, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        } finally {
+            if (arguments != null
+                    && arguments[arguments.length - 1] instanceof Delivery delivery
+                    && delivery.getRemoteState() instanceof Released) {
+                Prefetched message = delivery.attachments().get(Prefetched.class, Prefetched.class);
+                if (message != null) {
+                    message.revoke();
+                }
+            }
+            if (detaching != null && !link.isAwaitingClose()) {
+                detaching.onSuccess();
+                detaching = null;
+            }
+        }
     }
 
     boolean isLost() {
@@ -69,6 +102,7 @@ final class ConsumerBuffer {
     synchronized Prefetched add(JmsInboundMessageDispatch envelope) {
         Prefetched message = new Prefetched(envelope, this);
         unsettled.put(message, false);
+        ((Delivery) envelope.getProviderHint()).attachments().set(Prefetched.class, Prefetched.class, message);
         return message;
     }
 
@@ -207,26 +241,14 @@ final class ConsumerBuffer {
         }
     }
 
-    /** Blocks if the link has been detached, until the server has answered. No callback reports that for a deferred close. */
+    /** Blocks if the link has been detached, until the server has answered. */
     void awaitDetach() {
         onIoThread(result -> {
-            if (!link.isAwaitingClose()) {
+            if (link.isAwaitingClose()) {
+                detaching = result;
+            } else {
                 result.onSuccess();
-                return;
             }
-            link.getEndpoint()
-                    .setContext(Proxy.newProxyInstance(
-                            ConsumerBuffer.class.getClassLoader(),
-                            new Class<?>[] {AmqpEventSink.class},
-                            (proxy, method, arguments) -> {
-                                try {
-                                    return method.invoke(link, arguments);
-                                } finally {
-                                    if (!link.isAwaitingClose()) {
-                                        result.onSuccess();
-                                    }
-                                }
-                            }));
         });
     }
 

@@ -19,6 +19,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
     /** Why the consumer has skipped a message. */
     enum Skip {
         WITHDRAWN,
+        REVOKED,
         UNREADABLE
     }
 
@@ -28,6 +29,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
     final ConsumerBuffer buffer;
     volatile @Nullable Skip skip;
     private volatile boolean withdrawn;
+    private volatile boolean revoked;
 
     Prefetched(JmsInboundMessageDispatch original, ConsumerBuffer buffer) {
         super(0);
@@ -47,6 +49,11 @@ final class Prefetched extends JmsInboundMessageDispatch {
         }
     }
 
+    /** Notes that the server asks to skip it, as after an operator has moved it. This has no effect once the application has it. */
+    void revoke() {
+        revoked = true;
+    }
+
     void withdraw() {
         withdrawn = true;
     }
@@ -60,7 +67,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
     @Override
     public int getRedeliveryCount() {
         buffer.beforeDelivery();
-        skip = isWithdrawn() ? Skip.WITHDRAWN : isUnreadable() ? Skip.UNREADABLE : null;
+        skip = isWithdrawn() ? Skip.WITHDRAWN : revoked ? Skip.REVOKED : isUnreadable() ? Skip.UNREADABLE : null;
         return skip == null ? super.getRedeliveryCount() : Integer.MAX_VALUE;
     }
 

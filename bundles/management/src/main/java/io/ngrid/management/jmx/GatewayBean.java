@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The MXBean of a gateway. Nothing in it blocks. */
+/** The MXBean of a gateway. No attribute blocks. */
 final class GatewayBean extends DescribedMBean implements GatewayMXBean {
     private static final int MAX_SHOWN = 100;
 
@@ -37,8 +37,8 @@ final class GatewayBean extends DescribedMBean implements GatewayMXBean {
         return management.connections(Caller.actor());
     }
 
-    private List<ConnectionSummary> matching(String text) {
-        return connections().list(text.strip(), "").stream()
+    private List<ConnectionSummary> ofProtocol(List<ConnectionSummary> connections) {
+        return connections.stream()
                 .filter(connection -> connection.id().startsWith(protocol + "-"))
                 .toList();
     }
@@ -146,8 +146,10 @@ final class GatewayBean extends DescribedMBean implements GatewayMXBean {
     @Override
     public String findConnections(String text) {
         return operation(() -> {
-            List<ConnectionSummary> all = matching(text);
+            ConnectionOperations.Listing listing = connections().listAll(text.strip(), "");
+            List<ConnectionSummary> all = ofProtocol(listing.connections());
             List<String> lines = new ArrayList<>();
+            listing.missing().forEach(missing -> lines.add(missing.describe()));
             all.stream().limit(MAX_SHOWN).forEach(connection -> lines.add(Lines.of(connection)));
             if (all.size() > MAX_SHOWN) {
                 lines.add("and " + Units.count(all.size() - MAX_SHOWN, "other connection"));
@@ -171,8 +173,10 @@ final class GatewayBean extends DescribedMBean implements GatewayMXBean {
         if (max < 1) {
             throw new IllegalArgumentException("max " + max + " is not allowed; allowed: 1 or more");
         }
-        return operation(
-                () -> matching(text).stream().limit(max).map(OpenData::of).toList());
+        return operation(() -> ofProtocol(connections().list(text.strip(), "")).stream()
+                .limit(max)
+                .map(OpenData::of)
+                .toList());
     }
 
     @Override

@@ -61,7 +61,10 @@ final class Lines {
     }
 
     static String of(QueueSummary queue) {
-        StringJoiner line = new StringJoiner("; ", queue.name() + ": ", "");
+        StringJoiner line = new StringJoiner(
+                "; ",
+                OpenData.plain(queue.displayName()) + ": ",
+                queue.displayName().equals(queue.name()) ? "" : "; name " + queue.name());
         if (queue.paused()) {
             line.add("PAUSED");
         }
@@ -87,7 +90,7 @@ final class Lines {
     }
 
     static String of(TopicSummary topic) {
-        StringJoiner line = new StringJoiner("; ", topic.name() + ": ", "");
+        StringJoiner line = new StringJoiner("; ", OpenData.plain(topic.getDisplayName()) + ": ", "");
         if (!topic.fullSubscriptions().isEmpty()) {
             line.add("FULL: " + String.join(", ", topic.fullSubscriptions()));
         }
@@ -213,8 +216,9 @@ final class Lines {
             lines.add((element.waitsForKey() ? "waits for its key: " : "ordering key: ")
                     + Printable.of(element.orderingKey()));
         }
+        addText(lines, "message type: ", element.messageType());
         new TreeMap<>(element.headers())
-                .forEach((name, value) -> lines.add(Printable.of("header " + name + ": " + value)));
+                .forEach((name, value) -> lines.add(Printable.of("header " + element.typed(name) + ": " + value)));
         return lines.toString();
     }
 

@@ -57,6 +57,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public String getDisplayName() {
+        return OpenData.plain(applied().displayName());
+    }
+
+    @Override
     public String getCodec() {
         return applied().codec();
     }

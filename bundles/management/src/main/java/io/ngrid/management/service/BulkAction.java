@@ -121,6 +121,11 @@ final class BulkAction {
         if (status.truncated()) {
             notes.add("The search had stopped at its limit, so more elements may match.");
         }
+        long held = action == Action.RETRY ? 0 : Math.min(search.inFlight(), status.changed());
+        if (held > 0) {
+            notes.add("Consumers already hold " + (status.changed() < status.matches() ? "up to " : "")
+                    + Units.count(held, "element") + ", which they may still handle.");
+        }
         String message = String.join(" ", notes);
         String verb = switch (action) {
             case RETRY -> "requeued";

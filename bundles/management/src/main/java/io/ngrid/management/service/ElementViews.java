@@ -45,6 +45,9 @@ final class ElementViews {
 
     private ElementView show(QueueSettings queue, QueueElement<byte[]> element, Holder holder, int maxLength) {
         byte[] body = element.bytes();
+        MessageTypes types =
+                MessageTypes.of(queue.codec(), body, element.attachment().orElse(null));
+        types.properties().keySet().retainAll(element.headers().keySet());
         return new ElementView(
                 element.sequence(),
                 element.state(),
@@ -60,6 +63,8 @@ final class ElementViews {
                 element.timeToLive().map(Duration::toMillis).orElse(-1L),
                 element.blockedBy().orElse(-1),
                 holder.consumer(),
-                holder.heldMillis());
+                holder.heldMillis(),
+                types.message(),
+                types.properties());
     }
 }

@@ -87,6 +87,18 @@ final class JacksonJson implements Json {
         }
     }
 
+    /** Reads a record that a peer has written. It ignores the members that a later release has added. */
+    static <T> T read(String json, Class<T> type) {
+        try {
+            return Holder.MAPPER
+                    .readerFor(type)
+                    .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(json);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("a peer has sent an invalid " + type.getSimpleName(), e);
+        }
+    }
+
     /** A parser of the text of a value, which keeps the spelling of its numbers. */
     static JsonParser tokens(String text) throws IOException {
         return Holder.MAPPER.createParser(text);

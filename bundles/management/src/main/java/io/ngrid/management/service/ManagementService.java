@@ -57,6 +57,7 @@ public final class ManagementService implements Management, AutoCloseable {
         String node = view.status().node().value();
         view.completeConsumers(measured -> RemoteConsumers.complete(node, measured, gateways.all()));
         view.reportPolicies(() -> gateways.policies().map(Policies::digest).orElse(""));
+        view.answerPeers(new ConnectionService(view, gateways, new Audit(view::audit, Actor.CLUSTER))::answer);
         String name = "ngrid-" + node + "-sampler";
         sampler = new TaskTimer(name);
         repeat(monitoring::sample, QueueHistory.INTERVAL_SECONDS);
@@ -105,7 +106,7 @@ public final class ManagementService implements Management, AutoCloseable {
 
     @Override
     public ConnectionOperations connections(Actor actor) {
-        return new ConnectionService(view.status().node().value(), gateways, new Audit(view::audit, actor));
+        return new ConnectionService(view, gateways, new Audit(view::audit, actor));
     }
 
     @Override
@@ -133,6 +134,7 @@ public final class ManagementService implements Management, AutoCloseable {
     public void close() {
         view.completeConsumers(UnaryOperator.identity());
         view.reportPolicies(() -> "");
+        view.answerPeers(question -> "");
         sampler.close();
         searches.close();
     }

@@ -95,27 +95,64 @@ final class QueueService implements QueueOperations {
     }
 
     @Override
-    public void delete(String queue, boolean force) {
-        audit.run("queue-delete", queue, () -> {
-            String name = catalog.queue(queue).name();
-            view.managedNode().deleteQueue(name, force);
-            catalog.publish();
-            return "deleted";
-        });
+    public String delete(String queue, boolean force) {
+        return audit.run(
+                "queue-delete",
+                queue,
+                () -> {
+                    String name = catalog.queue(queue).name();
+                    String held = heldRemark(inFlight(name));
+                    view.managedNode().deleteQueue(name, force);
+                    catalog.publish();
+                    return held;
+                },
+                held -> withRemark("deleted", held));
     }
 
     @Override
-    public void purge(String queue) {
-        audit.run("queue-purge", queue, () -> {
-            DistributedQueue<byte[]> handle = open(queue);
-            long size = view.status().queue(queue).stream()
-                    .mapToLong(each -> each.size()
-                            + each.deliveries().inFlight()
-                            + each.deliveries().delayed())
-                    .sum();
-            handle.clear();
-            return "purged; it held " + Units.count(size, "element");
-        });
+    public String purge(String queue) {
+        record Purged(long size, String held) {}
+        return audit.run(
+                        "queue-purge",
+                        queue,
+                        () -> {
+                            DistributedQueue<byte[]> handle = open(queue);
+                            long size = view.status().queue(queue).stream()
+                                    .mapToLong(each -> each.size()
+                                            + each.deliveries().inFlight()
+                                            + each.deliveries().delayed())
+                                    .sum();
+                            Purged purged = new Purged(size, heldRemark(inFlight(queue)));
+                            handle.clear();
+                            return purged;
+                        },
+                        purged -> withRemark("purged; it held " + Units.count(purged.size(), "element"), purged.held()))
+                .held();
+    }
+
+    private long inFlight(String queue) {
+        return view.status()
+                .queue(queue)
+                .map(each -> each.deliveries().inFlight())
+                .orElse(0L);
+    }
+
+    /** No operation can take an element back from a consumer that has begun with it. */
+    private static String heldRemark(long count) {
+        return count == 0
+                ? ""
+                : "consumers already hold " + Units.count(count, "element") + ", which they may still handle";
+    }
+
+    private String heldRemark(String queue, QueueAdmin<byte[]> admin, long sequence) {
+        boolean isHeld = inFlight(queue) > 0
+                && admin.list(ElementState.IN_FLIGHT, Math.max(0, sequence), 1).elements().stream()
+                        .anyMatch(element -> element.sequence() == sequence);
+        return heldRemark(isHeld ? 1 : 0);
+    }
+
+    private static String withRemark(String result, String remark) {
+        return remark.isEmpty() ? result : result + "; " + remark;
     }
 
     @Override
@@ -131,7 +168,8 @@ final class QueueService implements QueueOperations {
     public String pause(String queue) {
         return audit.run("queue-pause", queue, () -> {
             open(queue).admin().pause();
-            return "paused";
+            catalog.publish();
+            return withRemark("paused", heldRemark(inFlight(queue)));
         });
     }
 
@@ -241,10 +279,12 @@ final class QueueService implements QueueOperations {
     @Override
     public String deleteElement(String queue, long sequence) {
         return audit.run("element-delete", target(queue, sequence), () -> {
-            if (!open(queue).admin().delete(sequence)) {
+            QueueAdmin<byte[]> admin = open(queue).admin();
+            String held = heldRemark(queue, admin, sequence);
+            if (!admin.delete(sequence)) {
                 throw missing(queue, sequence);
             }
-            return "deleted";
+            return withRemark("deleted", held);
         });
     }
 
@@ -266,11 +306,11 @@ final class QueueService implements QueueOperations {
 
     @Override
     public String moveElement(String queue, long sequence, String target) {
-        return audit.run(
-                "element-move",
-                target(queue, sequence),
-                () -> "moved to " + target + " as sequence "
-                        + open(queue).admin().move(sequence, target));
+        return audit.run("element-move", target(queue, sequence), () -> {
+            QueueAdmin<byte[]> admin = open(queue).admin();
+            String held = heldRemark(queue, admin, sequence);
+            return withRemark("moved to " + target + " as sequence " + admin.move(sequence, target), held);
+        });
     }
 
     /** A temporary queue has no dead letters. Fails if it no longer exists. */

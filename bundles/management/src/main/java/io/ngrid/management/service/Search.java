@@ -38,6 +38,7 @@ final class Search {
             long stamp,
             long unblockedStamp,
             long blocker,
+            boolean inFlight,
             @Nullable String cause) {}
 
     final String id = UUID.randomUUID().toString();
@@ -59,6 +60,7 @@ final class Search {
     private boolean truncated;
     private long scanned;
     private long dead;
+    private long inFlight;
     private long changed;
     private long skipped;
     private long startNanos = System.nanoTime();
@@ -118,6 +120,10 @@ final class Search {
         return matches.size();
     }
 
+    synchronized long inFlight() {
+        return inFlight;
+    }
+
     synchronized long deadLetters() {
         return dead;
     }
@@ -140,6 +146,7 @@ final class Search {
             // Moving its blocker releases it, which must not make the same action skip it.
             boolean released = match.blocker() >= 0 && matches.contains(match.blocker());
             matches.add(match.sequence(), released ? match.unblockedStamp() : match.stamp());
+            inFlight += match.inFlight() ? 1 : 0;
             if (match.cause() != null) {
                 causes.add(match.cause(), match.sequence());
                 dead++;

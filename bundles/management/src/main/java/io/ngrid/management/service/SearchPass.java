@@ -66,6 +66,7 @@ final class SearchPass {
                         entry.stamp(),
                         entry.unblockedStamp(),
                         entry.element().blockedBy().orElse(-1),
+                        entry.element().state() == ElementState.IN_FLIGHT,
                         entry.dead() ? Causes.of(entry.element()) : null));
             }
         }

@@ -109,7 +109,7 @@ final class StuckQueues {
                         + ").",
                 "Run ngrid:element-get " + queue.name() + " " + sequence + " to see its connection. The client may be"
                         + " blocked, may not acknowledge or commit, or may have prefetched the element. To redeliver its"
-                        + " elements, run ngrid:connection-close on " + clients.node() + ".");
+                        + " elements, run ngrid:connection-close.");
     }
 
     /**

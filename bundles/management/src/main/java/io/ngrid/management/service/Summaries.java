@@ -284,7 +284,8 @@ final class Summaries {
                 filter.equals(HeaderFilter.ALL) ? "" : filter.toString(),
                 deliveries.dropped(),
                 remainingMillis,
-                deliveries.blocked());
+                deliveries.blocked(),
+                queue.displayName());
     }
 
     static List<MapSummary> maps(NodeStatus status, List<MapSettings> settings) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Durability;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConnectionInfo;
@@ -15,9 +16,13 @@ import io.ngrid.management.GatewayMXBean;
 import io.ngrid.management.LinkInfo;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.ConnectionOperations;
+import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.NodeView;
@@ -50,6 +55,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GatewayTest {
     private static final String NAME = "io.ngrid:type=Gateway,node=node-1,name=fake";
 
+    private static final Actor ANN = new Actor("ann", Actor.Channel.SHELL);
+
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final List<ManagementService> services = new ArrayList<>();
     private TestCluster nodes;
@@ -69,6 +76,12 @@ class GatewayTest {
         beans = new NodeBeans(services.get(0), registry, registry);
         // A follower can serve before it has caught up.
         await().until(() -> monitoring(0).readiness().stream().allMatch(HealthCheck::ok));
+        await().until(() -> services.get(0)
+                        .connections(ANN)
+                        .listAll("", "")
+                        .missing()
+                        .isEmpty()
+                && services.get(1).connections(ANN).listAll("", "").missing().isEmpty());
     }
 
     @BeforeEach
@@ -204,7 +217,8 @@ class GatewayTest {
 
     @Test
     void textOfAClientStaysText() {
-        String id = gateway.connect("<html>\n" + "x".repeat(500), consumer("q").withSelector("<html>\u001b"));
+        String id =
+                gateway.connect("<html>\n" + "x".repeat(500), consumer("q").withSelector("<html>\u001b")) + "@node-1";
 
         assertThat(bean.readConnections("", 1).get(0).clientId())
                 .startsWith(" <html>\\nx")
@@ -226,28 +240,77 @@ class GatewayTest {
         assertThat(bean.readConnections("", 11))
                 .extracting(ConnectionInfo::id)
                 .hasSize(11)
-                .endsWith("fake-9", "fake-10", "fake-11");
+                .endsWith("fake-9@node-1", "fake-10@node-1", "fake-11@node-1");
         assertThat(bean.readConnections("client-9999", 11))
                 .extracting(ConnectionInfo::id)
-                .containsExactly("fake-9999");
+                .containsExactly("fake-9999@node-1");
         assertThat(bean.findConnections(""))
-                .contains("fake-100:")
-                .doesNotContain("fake-101:")
+                .contains("fake-100@node-1:")
+                .doesNotContain("fake-101@node-1:")
                 .endsWith("and 9,900 other connections");
         assertThatThrownBy(() -> bean.readConnections("", 0)).hasMessageContaining("allowed: 1 or more");
+
+        String blocked = gateway.connect("late", blockedProducer("q")) + "@node-1";
+        ConnectionOperations.Listing remote = services.get(1).connections(ANN).listAll("", "");
+        assertThat(remote.connections()).hasSize(2_000).last().returns(blocked, ConnectionSummary::id);
+        assertThat(remote.missing()).singleElement().asString().contains("node-1", "2,000 of 10,001");
+    }
+
+    @Test
+    void anotherNodeListsAndClosesAConnectionAndSparesItsOwnWithThatNumber() {
+        FakeTlsGateway other = new FakeTlsGateway();
+        String number = other.connect("innocent");
+        gateway.connect("first");
+        String id = gateway.connect("guilty", consumer("q")) + "@node-1";
+        other.connect("innocent too");
+        services.get(1).addGateway(other, "");
+        ConnectionOperations connections = services.get(1).connections(ANN);
+        try {
+            assertThatThrownBy(() -> connections.close(number)).hasMessageContaining("does not name its node");
+            assertThatThrownBy(() -> connections.close(number + "@node-9")).isInstanceOf(NotFoundException.class);
+            assertThat(connections.listAll("", "").missing()).isEmpty();
+            assertThat(connections.detail(id).links()).hasSize(1);
+
+            assertThat(connections.close(id)).endsWith("client ID guilty");
+
+            assertThat(connections.listAll("", "").connections())
+                    .extracting(ConnectionSummary::id)
+                    .containsExactly("fake-1@node-1", "fake-1@node-2", "fake-2@node-2");
+            assertThat(monitoring(1).events(1_000))
+                    .filteredOn(event -> event.target().equals(id))
+                    .extracting(ClusterEvent::user)
+                    .containsExactly("ann");
+        } finally {
+            services.get(1).removeGateway(other);
+        }
+    }
+
+    @Test
+    void aNodeThatCannotAnswerIsNamed() {
+        services.get(1).close();
+        try {
+            assertThat(bean.findConnections("")).contains("connections of node-2 are missing", "not running");
+            ((NodeView) nodes.node(2)).answerPeers(question -> {
+                throw new IllegalStateException("no answer");
+            });
+            assertThatThrownBy(() -> services.get(0).connections(ANN).close("fake-1@node-2"))
+                    .isInstanceOf(OutcomeUnknownException.class);
+        } finally {
+            services.set(1, new ManagementService((NodeView) nodes.node(2), List::of));
+        }
     }
 
     @Test
     void closingAConnectionIsAuditedAndLeavesTheOthers() {
-        String closed = gateway.connect("a");
-        String kept = gateway.connect("b");
+        String closed = gateway.connect("a") + "@node-1";
+        String kept = gateway.connect("b") + "@node-1";
 
         assertThat(bean.closeConnection(closed))
                 .isEqualTo("closing the connection of user alice from 127.0.0.1:40001 with client ID a");
         assertThat(bean.readConnections("", 9)).extracting(ConnectionInfo::id).containsExactly(kept);
         assertThatThrownBy(() -> bean.closeConnection(closed))
                 .isExactlyInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("there is no connection fake-1 on node-1");
+                .hasMessageStartingWith("there is no connection fake-1@node-1 on node-1");
         assertThat(monitoring(0).events(1_000))
                 .filteredOn(event -> event.action().equals("connection-close")
                         && event.target().equals(closed))

@@ -164,6 +164,9 @@ class NodeBeansTest {
             }
             for (MBeanOperationInfo operation : info.getOperations()) {
                 assertThat(operation.getDescription()).as(operation.getName()).endsWith(".");
+                if (operation.getName().matches("(delete|remove|purge|poll|force|upgrade|break|close).*")) {
+                    assertThat(operation.getDescription()).startsWith("WARNING: ");
+                }
                 for (MBeanParameterInfo parameter : operation.getSignature()) {
                     assertThat(parameter.getName()).as(operation.getName()).doesNotMatch("(p|arg)\\d");
                     assertThat(parameter.getDescription())

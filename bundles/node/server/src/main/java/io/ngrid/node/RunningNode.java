@@ -241,6 +241,16 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public CompletableFuture<String> askPeer(NodeId peer, String question) {
+        return parts.management.askPeer(peer, question);
+    }
+
+    @Override
+    public void answerPeers(UnaryOperator<String> answers) {
+        parts.management.answerPeers(answers);
+    }
+
+    @Override
     public List<NodeReport> reports() {
         return parts.management.reports();
     }

@@ -3,9 +3,9 @@ package io.ngrid.spi.admin;
 import java.util.Comparator;
 
 /**
- * The current figures of a client's connection to this node. Text that the client chooses is escaped and truncated.
+ * The current figures of a client's connection. Text that the client chooses is escaped and truncated.
  *
- * @param id the gateway's protocol and the number of the connection, such as {@code amqp-17}
+ * @param id the gateway's protocol, the number of the connection and its node, such as {@code amqp-17@node-1}
  * @param blockedProducers the producers whose messages have to wait
  * @param unsettled the messages in either direction that have no outcome yet
  * @since 1.5
@@ -23,8 +23,9 @@ public record ConnectionSummary(
         int blockedProducers,
         long unsettled,
         int openTransactions) {
-    /** Orders the connections of a gateway by their numbers, so that the oldest is first. */
-    public static final Comparator<ConnectionSummary> BY_ID = Comparator.<ConnectionSummary>comparingInt(
-                    connection -> connection.id().length())
+    /** Orders connections by node, and those of a gateway by their numbers, so that the oldest is first. */
+    public static final Comparator<ConnectionSummary> BY_ID = Comparator.<ConnectionSummary, String>comparing(
+                    connection -> connection.id().substring(connection.id().indexOf('@') + 1))
+            .thenComparingInt(connection -> connection.id().length())
             .thenComparing(ConnectionSummary::id);
 }

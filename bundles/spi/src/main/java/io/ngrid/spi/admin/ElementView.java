@@ -16,6 +16,8 @@ import java.util.Map;
  * @param blockedBy the sequence of the element that it waits for because of its ordering key; -1 if there is none
  * @param holder the bundle or remote client that holds it; empty unless it is in flight and its node has answered
  * @param heldMillis the time since its holder received it; -1 if unknown
+ * @param messageType such as {@code TextMessage}, or the kind of its AMQP body; empty if it is not a message
+ * @param propertyTypes the AMQP type, such as {@code int}, of each header that is a property of a message
  */
 public record ElementView(
         long sequence,
@@ -32,7 +34,45 @@ public record ElementView(
         long ttlMillis,
         long blockedBy,
         String holder,
-        long heldMillis) {
+        long heldMillis,
+        String messageType,
+        Map<String, String> propertyTypes) {
+    /** Creates the view of an element that is not a message. */
+    public ElementView(
+            long sequence,
+            ElementState state,
+            int attempts,
+            long ageMillis,
+            long remainingMillis,
+            String node,
+            String reason,
+            Content content,
+            String orderingKey,
+            Map<String, String> headers,
+            int priority,
+            long ttlMillis,
+            long blockedBy,
+            String holder,
+            long heldMillis) {
+        this(
+                sequence,
+                state,
+                attempts,
+                ageMillis,
+                remainingMillis,
+                node,
+                reason,
+                content,
+                orderingKey,
+                headers,
+                priority,
+                ttlMillis,
+                blockedBy,
+                holder,
+                heldMillis,
+                "",
+                Map.of());
+    }
 
     /** Creates the view of an element that is neither blocked nor has a known holder. */
     public ElementView(
@@ -109,6 +149,11 @@ public record ElementView(
     /** Whether it waits for an earlier element with its ordering key, and therefore cannot be delivered now. */
     public boolean waitsForKey() {
         return state == ElementState.DELAYED && remainingMillis < 0 && !orderingKey.isEmpty();
+    }
+
+    /** The name of a header, followed by its type if it has one. */
+    public String typed(String header) {
+        return propertyTypes.containsKey(header) ? header + " (" + propertyTypes.get(header) + ")" : header;
     }
 
     /** Whether its priority differs from the default, and is therefore worth showing. */

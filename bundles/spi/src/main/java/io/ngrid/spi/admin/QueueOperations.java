@@ -33,10 +33,10 @@ public interface QueueOperations {
     String create(String queue, Map<String, String> settings);
     /** Changes the given settings and keeps the others. */
     String set(String queue, Map<String, String> settings);
-    /** Deletes a queue and its dead letters; without {@code force}, only if both are empty. */
-    void delete(String queue, boolean force);
-    /** Drops all elements. */
-    void purge(String queue);
+    /** Deletes a queue and its dead letters; without {@code force}, only if both are empty. Returns a remark as {@link #purge} does. */
+    String delete(String queue, boolean force);
+    /** Drops all elements. Returns a remark about those that consumers already hold, or an empty string. */
+    String purge(String queue);
     /** Requeues up to {@code max} dead letters, and returns their number. */
     long redrive(String queue, long max);
     /** Pauses consumption on all nodes. */

@@ -13,6 +13,7 @@ package io.ngrid.spi.admin;
  * @param dropped the elements that were purged, or dropped for newer ones
  * @param remainingMillis the remaining lease of a temporary queue; -1 for other queues
  * @param blocked the part of {@code delayed} that waits for an earlier element with its ordering key
+ * @param displayName see {@link io.ngrid.spi.view.NodeStatus.QueueView#displayName}
  */
 public record QueueSummary(
         String name,
@@ -33,7 +34,51 @@ public record QueueSummary(
         String filter,
         long dropped,
         long remainingMillis,
-        long blocked) {
+        long blocked,
+        String displayName) {
+    /** Creates the summary of a queue that applications know by its name. */
+    public QueueSummary(
+            String name,
+            String source,
+            String codec,
+            boolean paused,
+            long ready,
+            long delayed,
+            long inFlight,
+            long dead,
+            long capacity,
+            double offeredPerSecond,
+            double takenPerSecond,
+            long oldestMillis,
+            int consumers,
+            long handlingP99Micros,
+            String topic,
+            String filter,
+            long dropped,
+            long remainingMillis,
+            long blocked) {
+        this(
+                name,
+                source,
+                codec,
+                paused,
+                ready,
+                delayed,
+                inFlight,
+                dead,
+                capacity,
+                offeredPerSecond,
+                takenPerSecond,
+                oldestMillis,
+                consumers,
+                handlingP99Micros,
+                topic,
+                filter,
+                dropped,
+                remainingMillis,
+                blocked,
+                name);
+    }
 
     /** Creates the summary of a queue without blocked elements. */
     public QueueSummary(

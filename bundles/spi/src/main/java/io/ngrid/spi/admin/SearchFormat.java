@@ -101,8 +101,10 @@ public final class SearchFormat {
             case MOVE -> "moved ";
             case DELETE -> "deleted ";
         };
-        if (status.changed() == status.matches() && status.message().isEmpty()) {
-            return verb + matches(status);
+        boolean complete =
+                status.message().isEmpty() || (status.phase() == SearchOperations.Phase.APPLIED && !status.truncated());
+        if (status.changed() == status.matches() && complete) {
+            return verb + matches(status) + (status.message().isEmpty() ? "" : ". " + status.message());
         }
         String skipped = status.skipped() == 0
                 ? ""

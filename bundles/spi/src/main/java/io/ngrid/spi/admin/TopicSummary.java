@@ -1,5 +1,7 @@
 package io.ngrid.spi.admin;
 
+import io.ngrid.api.Printable;
+import io.ngrid.spi.settings.Escapes;
 import java.util.List;
 
 /**
@@ -33,6 +35,11 @@ public record TopicSummary(
     /** The subscriptions that are not temporary. */
     public List<QueueSummary> durableSubscriptions() {
         return subscriptions.stream().filter(queue -> !queue.temporary()).toList();
+    }
+
+    /** What applications call it, as printable text. As a getter, it is also a member of the JSON form. */
+    public String getDisplayName() {
+        return Printable.of(Escapes.toAddress(name));
     }
 
     /** The number of temporary subscriptions. */

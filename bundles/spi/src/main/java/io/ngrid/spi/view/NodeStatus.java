@@ -534,6 +534,7 @@ public record NodeStatus(
      * @param offeredPerSecond the offer rate over the last ten seconds
      * @param takenPerSecond the rate of polls and acknowledgements over the last ten seconds
      * @param paused whether its consumption is paused
+     * @param displayName what applications call it, as printable text: its address, or the topic, name and client ID of a subscription
      */
     public record QueueView(
             String name,
@@ -549,7 +550,42 @@ public record NodeStatus(
             DeliveryView deliveries,
             double offeredPerSecond,
             double takenPerSecond,
-            boolean paused) {
+            boolean paused,
+            String displayName) {
+        /** Creates the view of a queue that applications know by its name. */
+        public QueueView(
+                String name,
+                String codec,
+                List<String> classes,
+                long size,
+                long capacity,
+                FullPolicy fullPolicy,
+                long offered,
+                long polled,
+                long waiters,
+                DeliverySettings settings,
+                DeliveryView deliveries,
+                double offeredPerSecond,
+                double takenPerSecond,
+                boolean paused) {
+            this(
+                    name,
+                    codec,
+                    classes,
+                    size,
+                    capacity,
+                    fullPolicy,
+                    offered,
+                    polled,
+                    waiters,
+                    settings,
+                    deliveries,
+                    offeredPerSecond,
+                    takenPerSecond,
+                    paused,
+                    name);
+        }
+
         /** Creates the view of a queue that is not paused. */
         public QueueView(
                 String name,

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -342,6 +343,25 @@ public interface NodeView {
     default Map<Long, Holder> holders(String node, String queue, List<Long> sequences) {
         return Map.of();
     }
+
+    /**
+     * Sends a question to the function that a peer has passed to {@link #answerPeers}. Needs no quorum.
+     *
+     * @return the answer, which is empty if the peer has no such function. It fails within three seconds, with a {@link
+     *     io.ngrid.api.NotExecutedException} if the question was not sent
+     * @since 1.6
+     */
+    default CompletableFuture<String> askPeer(NodeId peer, String question) {
+        return CompletableFuture.completedFuture("");
+    }
+
+    /**
+     * Sets the function that answers {@link #askPeer}.
+     *
+     * @param answers is called on a thread of the node, and must neither block nor throw
+     * @since 1.6
+     */
+    default void answerPeers(UnaryOperator<String> answers) {}
 
     /**
      * Opens a queue for a search, once this node has applied every acknowledged write.

@@ -198,21 +198,22 @@ abstract class ConsolePageCases {
         try {
             page.shows("main", "The port is busy.", "of 10,000", GatewayBundle.MARKUP);
             assertThat(page.texts(ids)).hasSize(50);
+            String at = page.texts(ids).get(0).replaceFirst("^[^@]*", "");
             assertThat(page.texts(".injected")).isEmpty();
             page.click("Next");
-            page.shows(ids, "fake-51", "fake-100");
+            page.shows(ids, "fake-51" + at, "fake-100" + at);
             page.go("/connections?page=999");
             page.shows(ids, "fake-10000");
             page.type("Filter by client, user or address", "client-7777");
-            page.lists(ids, "fake-7777");
+            page.lists(ids, "fake-7777" + at);
 
             page.go("/queues/" + GatewayBundle.QUEUE);
             page.shows("main", "9,999 consumers");
             page.shows("table[aria-label=Consumers]", "fake consumers: client-10,");
 
             page.go("/connections?destination=full");
-            page.lists(ids, "fake-1");
-            page.click("fake-1");
+            page.lists(ids, "fake-1" + at);
+            page.click("fake-1" + at);
             page.shows("table[aria-label=Links]", "Blocked: queue full is full", GatewayBundle.MARKUP);
             assertThat(page.texts(".injected")).isEmpty();
             page.click("Close connection");
@@ -220,7 +221,7 @@ abstract class ConsolePageCases {
             page.click("Close connection");
             page.shows("main", "of 9,999");
 
-            assertThat(KarafNodes.shell(node, "ngrid:connection-close --force fake-2"))
+            assertThat(KarafNodes.shell(cluster.leader(), "ngrid:connection-close --force fake-2" + at))
                     .contains("client-2");
             assertThat(KarafNodes.shell(node, "ngrid:connection-list --max 1")).contains("fake-3");
         } finally {

@@ -24,6 +24,9 @@ public final class SettingsCodec {
     private static final List<Setting<QueueSettings, ?>> QUEUE_FLAGS = flagged(Settings.QUEUE);
     private static final List<Setting<MapSettings, ?>> MAP_FLAGS = flagged(Settings.MAP);
 
+    /** Marks the kind of a provenance that has a client ID and a name. */
+    private static final int NAMED = 0x40;
+
     private SettingsCodec() {}
 
     /** Whether the settings need the extended format, which older releases cannot read [U1]. */
@@ -174,13 +177,25 @@ public final class SettingsCodec {
     }
 
     public static void write(ByteWriter out, Provenance provenance) {
-        out.u8(kindCode(provenance.kind()));
+        boolean named = !provenance.name().isEmpty();
+        out.u8(kindCode(provenance.kind()) | (named ? NAMED : 0));
         out.string(provenance.user());
+        if (named) {
+            out.string(provenance.clientId());
+            out.string(provenance.name());
+        }
     }
 
     public static Provenance readProvenance(ByteReader in) {
-        return new Provenance(
-                in.constant("kind of subscription", Provenance.Kind.values(), SettingsCodec::kindCode), in.string());
+        int code = in.u8();
+        for (Provenance.Kind kind : Provenance.Kind.values()) {
+            if (code == kindCode(kind)) {
+                return new Provenance(kind, in.string());
+            } else if (code == (kindCode(kind) | NAMED)) {
+                return new Provenance(kind, in.string(), in.string(), in.string());
+            }
+        }
+        throw new IllegalArgumentException("unknown kind of subscription code " + code);
     }
 
     public static void write(ByteWriter out, Member member) {

@@ -3,12 +3,14 @@ package io.ngrid.node.management;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.ContainerProblem;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -64,7 +67,7 @@ public final class ManagementAgent implements AutoCloseable {
 
     public final LeaderCalls leader;
     public final Consumers consumers = new Consumers();
-    private final HolderCalls holders;
+    private final PeerCalls peers;
     private final NodeEngine engine;
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
@@ -76,6 +79,7 @@ public final class ManagementAgent implements AutoCloseable {
     private volatile boolean started;
     private volatile Supplier<List<ContainerProblem>> problems = List::of;
     private volatile Supplier<String> policies = () -> "";
+    private volatile UnaryOperator<String> answers = question -> "";
     private volatile UnaryOperator<List<ConsumerReport>> consumerCompletion = UnaryOperator.identity();
     private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> eventsSentNanos = new HashMap<>();
@@ -95,7 +99,7 @@ public final class ManagementAgent implements AutoCloseable {
         this.engine = engine;
         this.overdueSingletons = overdueSingletons;
         leader = new LeaderCalls(engine);
-        holders = new HolderCalls(engine, consumers);
+        peers = new PeerCalls(engine, consumers);
         file = savesEvents ? new EventFile(config.dataDirectory()) : null;
         exchange = executor("management");
         disk = executor("management-disk");
@@ -226,8 +230,25 @@ public final class ManagementAgent implements AutoCloseable {
         return status().peers().stream()
                 .filter(peer -> peer.node().value().equals(node) && engine.level() >= DETAILS_LEVEL)
                 .findAny()
-                .map(peer -> holders.ask(peer.node(), queue, sequences))
+                .map(peer -> peers.holders(peer.node(), queue, sequences))
                 .orElse(Map.of());
+    }
+
+    /** See {@link NodeView#answerPeers}. */
+    public void answerPeers(UnaryOperator<String> source) {
+        answers = source;
+    }
+
+    /** See {@link NodeView#askPeer}. */
+    public CompletableFuture<String> askPeer(NodeId peer, String question) {
+        if (status().peers().stream().noneMatch(each -> each.node().equals(peer) && each.connected())) {
+            return CompletableFuture.failedFuture(new NotExecutedException("it is unreachable"));
+        }
+        return engine.level() >= FeatureLevel.PEER_QUESTIONS
+                ? peers.ask(peer, question)
+                : CompletableFuture.failedFuture(
+                        new NotExecutedException("nodes cannot ask each other below feature level "
+                                + FeatureLevel.PEER_QUESTIONS + ", so use that node"));
     }
 
     public List<LatencyHistogram> histograms() {
@@ -308,9 +329,14 @@ public final class ManagementAgent implements AutoCloseable {
         } else if (notice instanceof Notice.Reply reply) {
             leader.received(reply);
         } else if (notice instanceof Notice.HolderQuery query) {
-            holders.received(from, query);
+            peers.received(from, query);
         } else if (notice instanceof Notice.Holders reply) {
-            holders.received(reply);
+            peers.replied(reply.id(), reply);
+        } else if (notice instanceof Notice.Question question) {
+            Notice answer = new Notice.Answer(question.id(), answers.apply(question.text()));
+            var unused = engine.operations().send(from, NoticeCodec.encode(answer));
+        } else if (notice instanceof Notice.Answer reply) {
+            peers.replied(reply.id(), reply);
         }
     }
 

@@ -24,6 +24,12 @@ sealed interface Notice {
     /** The answer to a {@link HolderQuery}, by sequence. */
     record Holders(long id, Map<Long, Holder> holders) implements Notice {}
 
+    /** A request for the receiver's management service, which defines the text. Needs feature level 11. */
+    record Question(long id, String text) implements Notice {}
+
+    /** The reply to a {@link Question}; empty if the node has no management service. */
+    record Answer(long id, String text) implements Notice {}
+
     /** The operations that only the leader can run. The codes are part of the wire format. */
     enum Command {
         TRANSFER(1),

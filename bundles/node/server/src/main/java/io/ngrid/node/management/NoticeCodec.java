@@ -11,6 +11,7 @@ import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
 import io.ngrid.spi.view.SetupProblem;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ final class NoticeCodec {
     private static final int REPLY = 4;
     private static final int HOLDER_QUERY = 5;
     private static final int HOLDERS = 6;
+    private static final int QUESTION = 7;
+    private static final int ANSWER = 8;
 
     private NoticeCodec() {}
 
@@ -48,6 +51,14 @@ final class NoticeCodec {
                 out.string(query.queue());
                 out.varint(query.sequences().size());
                 query.sequences().forEach(out::varint);
+            } else if (notice instanceof Notice.Question question) {
+                out.u8(QUESTION);
+                out.fixed(question.id());
+                out.string(question.text());
+            } else if (notice instanceof Notice.Answer answer) {
+                out.u8(ANSWER);
+                out.fixed(answer.id());
+                out.bytes(answer.text().getBytes(StandardCharsets.UTF_8)); // it can exceed the limit of a string
             } else if (notice instanceof Notice.Holders holders) {
                 out.u8(HOLDERS);
                 out.fixed(holders.id());
@@ -83,6 +94,8 @@ final class NoticeCodec {
             case HOLDER_QUERY ->
                 new Notice.HolderQuery(in.fixed(), in.string(), in.list(in.varint(), ByteReader::varint));
             case HOLDERS -> new Notice.Holders(in.fixed(), holders(in));
+            case QUESTION -> new Notice.Question(in.fixed(), in.string());
+            case ANSWER -> new Notice.Answer(in.fixed(), new String(in.bytes(), StandardCharsets.UTF_8));
             default -> throw new IllegalArgumentException("unknown management message " + code);
         };
     }

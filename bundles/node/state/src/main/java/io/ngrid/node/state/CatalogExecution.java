@@ -205,7 +205,9 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
         Provenance before = Objects.requireNonNullElse(queue.provenance(), Provenance.DECLARED);
         return queue.withProvenance(
-                before.isOfClient() ? new Provenance(Provenance.Kind.DECLARED, before.user()) : before);
+                before.isOfClient()
+                        ? new Provenance(Provenance.Kind.DECLARED, before.user(), before.clientId(), before.name())
+                        : before);
     }
 
     private static boolean isDurableSubscription(QueueSettings settings) {

@@ -137,7 +137,7 @@ final class PreservedState {
     private static final QueueSettings TOPIC_SETTINGS =
             QueueSettings.of(TOPIC, "string").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofHours(20)));
     private static final HeaderFilter FILTER = HeaderFilter.parse("region=eu|us");
-    private static final Provenance CREATOR = new Provenance(Provenance.Kind.SHARED, "Zoë \"Z\"");
+    private static final Provenance CREATOR = new Provenance(Provenance.Kind.SHARED, "Zoë \"Z\"", "shop/1", "all news");
     private static final UUID OLD_KEY = new UUID(1, -1);
     private static final UUID YOUNG_KEY = new UUID(-2, 2);
     private static final Mark MARK = new Mark(new UUID(4, 4), 7);

@@ -226,7 +226,9 @@ public final class JsonLinesReader {
     private static Provenance provenance(JsonMembers line) {
         return new Provenance(
                 line.choice("provenance", Provenance.Kind.values(), Value::word),
-                line.has("creator") ? line.text("creator") : "");
+                line.has("creator") ? line.text("creator") : "",
+                line.has("clientId") ? line.text("clientId") : "",
+                line.has("subscriptionName") ? line.text("subscriptionName") : "");
     }
 
     private void element(JsonMembers line) {

@@ -114,6 +114,8 @@ public final class JsonLinesWriter implements ContentSink {
                 .putAll(QUEUE_MEMBERS, settings)
                 .put("provenance", provenance == null ? null : Value.word(provenance.kind()))
                 .put("creator", provenance == null || provenance.user().isEmpty() ? null : provenance.user())
+                .put("clientId", provenance == null || provenance.clientId().isEmpty() ? null : provenance.clientId())
+                .put("subscriptionName", provenance == null || provenance.name().isEmpty() ? null : provenance.name())
                 .put("paused", queue.paused() ? true : null)
                 .put("level", queue.level())
                 .put("elements", queue.elements())

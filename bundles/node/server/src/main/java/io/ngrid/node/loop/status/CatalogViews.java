@@ -3,6 +3,7 @@ package io.ngrid.node.loop.status;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.QueueCounts;
@@ -14,6 +15,8 @@ import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.gateway.Subscription;
+import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.view.NodeStatus.Blocker;
 import io.ngrid.spi.view.NodeStatus.DeliveryView;
 import io.ngrid.spi.view.NodeStatus.MapView;
@@ -150,7 +153,21 @@ final class CatalogViews {
                 deliveries(from.state, queue),
                 rate.offered(),
                 rate.taken(),
-                queue.isPaused());
+                queue.isPaused(),
+                Printable.of(displayName(from.state, queue)));
+    }
+
+    private static String displayName(GridState state, QueueState queue) {
+        String name = queue.settings().name();
+        String origin = queue.origin();
+        QueueState source = origin != null && name.equals(origin + ".dlq") ? state.queue(origin) : queue;
+        if (source == null
+                || source.isTemporary()
+                || source.settings().deliveries().topic() == null) {
+            return name.contains("_x") ? Escapes.toAddress(name) : name; // a status can have many queues
+        }
+        return new Subscription(source.settings(), source.created(), source.provenance()).displayName()
+                + name.substring(source.settings().name().length());
     }
 
     private static DeliveryView deliveries(GridState state, QueueState queue) {
