@@ -103,7 +103,7 @@
 
 /**
  * @typedef {{role: string, address: string, queue: string, topic: string, selector: string, credit: number,
- *   unsettled: number, blocked: string}} Link
+ *   unsettled: number, blocked: string, displayName: string}} Link
  */
 
 /** @typedef {{queue: Queue, consumers: Consumer[], history: Sample[], findings: Finding[]}} QueueDetail */

@@ -19,8 +19,8 @@ const COLUMNS = [
     sort: { id: "address", by: ({ address }) => address },
     cell: ({ address, blocked }) => [address || faint("Any"), blocked && sub(toned("warn", `Blocked: ${blocked}`))],
   },
-  { title: "Queue", kind: "prose", cell: ({ queue }) => target("queues", queue) },
-  { title: "Topic", kind: "prose", cell: ({ topic }) => target("topics", topic) },
+  { title: "Queue", kind: "prose", cell: ({ queue, displayName }) => target("queues", queue, displayName) },
+  { title: "Topic", kind: "prose", cell: ({ topic }) => target("topics", topic, topic) },
   { title: "Selector", kind: "prose", cell: ({ selector }) => selector || faint(NONE) },
   {
     title: "Credit",
@@ -36,8 +36,8 @@ const COLUMNS = [
   },
 ];
 
-/** @type {(section: string, name: string) => import("../core/dom.js").Child} */
-const target = (section, name) => (name ? h("a", { href: link(section, name) }, name) : faint(NONE));
+/** @type {(section: string, name: string, text: string) => import("../core/dom.js").Child} */
+const target = (section, name, text) => (name ? h("a", { href: link(section, name) }, text) : faint(NONE));
 
 /** @type {(context: Context) => View} */
 export function connectionView(context) {

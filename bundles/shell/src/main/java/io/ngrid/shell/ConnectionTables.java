@@ -101,7 +101,7 @@ final class ConnectionTables {
             table.row(
                     word(link.role()),
                     orDash(link.address()),
-                    orDash(link.queue()),
+                    link.queue().isEmpty() ? Formats.DASH : new Cell(link.queue(), link.displayName()),
                     orDash(link.topic()),
                     link.credit(),
                     link.unsettled(),

@@ -268,7 +268,7 @@ class CommandsTest {
                 new ConnectionDetail(
                         connection(1, 1),
                         List.of(new ConnectionDetail.Link(
-                                ClientLink.Role.PRODUCER, "a/b", ORDERS, "", "", 0, 5, "it is full"))));
+                                ClientLink.Role.PRODUCER, "a/b", ORDERS, "", "", 0, 5, "it is full", ORDERS))));
         assertThat(run(new ConnectionInfoCommand(), "id", "amqp-1")).contains("alice", "producer", "a/b", "it is full");
         run(new ConnectionCloseCommand(), "id", "amqp-1", "session", answering("no"));
         assertThat(calls).noneMatch(call -> call.endsWith("close[amqp-1]"));

@@ -177,7 +177,8 @@ final class Consumption {
                 ? transactions.get(state.getTxnId())
                 : null;
         boolean wasTaken = lease.taken;
-        boolean isSkipped = lease.revoked && !wasTaken && outcome instanceof Released && client.dialect() == Dialect.NGRID_JMS;
+        boolean isSkipped =
+                lease.revoked && !wasTaken && outcome instanceof Released && client.dialect() == Dialect.NGRID_JMS;
         lease.withClient = false;
         leases.take(lease);
         if (!wasTaken && !isSkipped && !(outcome instanceof Released && stopped)) {
@@ -199,7 +200,10 @@ final class Consumption {
                     null);
         }
         if (isSkipped) { // it says nothing about how the application acknowledges
- dispatcher.wake(); } else { dispatcher.onDecision(transaction != null); }
+            dispatcher.wake();
+        } else {
+            dispatcher.onDecision(transaction != null);
+        }
         if (transaction != null && lease.stale && lease.group != null && client.dialect() != Dialect.NGRID_JMS) {
             endIfRepeated(lease);
         }

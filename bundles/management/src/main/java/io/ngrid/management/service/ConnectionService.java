@@ -16,6 +16,7 @@ import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeStatus.QueueView;
 import io.ngrid.spi.view.NodeView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements {@link ConnectionOperations} on the gateways of this node, and asks the peers about theirs. */
@@ -105,7 +107,7 @@ record ConnectionService(NodeView view, Gateways gateways, Audit audit) implemen
             if (!id.contains("@") && !peers().isEmpty()) {
                 throw new IllegalArgumentException(
                         "the ID " + Printable.value(id) + " does not name its node; give it as"
-                                + " ngrid:connection-list shows it, such as " + Printable.value(id) + "@" + node());
+                                + " ngrid:connection-list shows it, such as " + Printable.value(id) + "@NODE");
             }
             return about(id, "close").text();
         });
@@ -204,12 +206,7 @@ record ConnectionService(NodeView view, Gateways gateways, Audit audit) implemen
         List<ClientLink> links = open.connection().links();
         ConnectionSummary summary = summary(open, links);
         return switch (question.operation()) {
-            case "detail" ->
-                new Answer(
-                        List.of(summary),
-                        links.stream().map(ConnectionService::link).toList(),
-                        "",
-                        false);
+            case "detail" -> new Answer(List.of(summary), links(links), "", false);
             case "close" -> {
                 open.connection().close("An operator has closed the connection.");
                 String result = "closing the connection of user " + summary.user() + " from " + summary.remoteAddress()
@@ -247,7 +244,15 @@ record ConnectionService(NodeView view, Gateways gateways, Audit audit) implemen
                 connection.openTransactions());
     }
 
-    private static ConnectionDetail.Link link(ClientLink link) {
+    private List<ConnectionDetail.Link> links(List<ClientLink> links) {
+        Map<String, String> names =
+                view.status().queues().stream().collect(Collectors.toMap(QueueView::name, QueueView::displayName));
+        return links.stream()
+                .map(link -> link(link, names.getOrDefault(link.queue(), link.queue())))
+                .toList();
+    }
+
+    private static ConnectionDetail.Link link(ClientLink link, String displayName) {
         return new ConnectionDetail.Link(
                 link.role(),
                 Printable.value(link.address()),
@@ -256,6 +261,7 @@ record ConnectionService(NodeView view, Gateways gateways, Audit audit) implemen
                 Printable.message(link.selector()),
                 link.credit(),
                 link.unsettled(),
-                Printable.message(link.blocked()));
+                Printable.message(link.blocked()),
+                displayName);
     }
 }

@@ -9,7 +9,11 @@ import java.util.List;
  * @since 1.5
  */
 public record ConnectionDetail(ConnectionSummary connection, List<Link> links) {
-    /** See {@link ClientLink}. Text that the client chooses is escaped and truncated. */
+    /**
+     * See {@link ClientLink}. Text that the client chooses is escaped and truncated.
+     *
+     * @param displayName that of its queue
+     */
     public record Link(
             ClientLink.Role role,
             String address,
@@ -18,5 +22,6 @@ public record ConnectionDetail(ConnectionSummary connection, List<Link> links) {
             String selector,
             long credit,
             long unsettled,
-            String blocked) {}
+            String blocked,
+            String displayName) {}
 }
