@@ -67,8 +67,8 @@ class ConsumingTest extends LinksFixture {
         assertThat(view.holders(cluster.node(1).id().value(), name, List.of(1L, 2L, 3L))
                         .values())
                 .hasSize(3)
-                .allMatch(
-                        holder -> holder.consumer().matches("AMQP client .+ \\(user tester, connection amqp-\\d+\\)"));
+                .allMatch(holder ->
+                        holder.consumer().matches("AMQP client .+ \\(user tester, connection amqp-\\d+@node-1\\)"));
 
         held.get(0).accept();
         held.get(1).reject("bad", "no customer");
