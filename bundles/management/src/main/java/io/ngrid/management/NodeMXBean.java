@@ -235,7 +235,7 @@ public interface NodeMXBean {
     List<String> getInstallationProgress();
 
     @Description(
-            "Warning: restarts this node. Starts to upgrade or downgrade it to the release in a KAR, and returns immediately."
+            "WARNING: restarts this node. Starts to upgrade or downgrade it to the release in a KAR, and returns immediately."
                     + " InstallationProgress shows the result; this MBean is absent during the restart.")
     String installRelease(
             @Description("Path of the KAR on the node's machine.") String file,
