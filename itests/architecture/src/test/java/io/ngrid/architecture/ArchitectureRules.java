@@ -50,7 +50,7 @@ record ArchitectureRules(String base) {
             Map.entry("shell", List.of("api", "spi")),
             Map.entry("metrics", List.of("api", "spi")),
             Map.entry("console", List.of("api", "spi")),
-            Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage")),
+            Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage", "amqp")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 
