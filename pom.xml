@@ -618,6 +618,7 @@
         <module>bundles/examples/retries</module>
         <module>bundles/examples/template</module>
         <module>bundles/examples/exactly-once</module>
+        <module>bundles/examples/billing</module>
       </modules>
     </profile>
     <profile>

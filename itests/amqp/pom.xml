@@ -264,4 +264,41 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Lints the example that needs Spring. The module bundles/testing lints the others that have no parent. -->
+      <id>ci</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.ngrid</groupId>
+          <artifactId>ngrid-testing</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint-billing</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/lint-billing</outputDirectory>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/../../bundles/examples/billing/src</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

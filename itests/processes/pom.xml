@@ -46,6 +46,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only orders the build: TutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
+    <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>billing</artifactId>
+      <version>1.0.0</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.karaf</groupId>
       <artifactId>apache-karaf</artifactId>
