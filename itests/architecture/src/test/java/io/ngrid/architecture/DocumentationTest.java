@@ -77,7 +77,7 @@ class DocumentationTest {
                         .mapToInt(page -> read(page).split("\\s+").length)
                         .sum())
                 .as("words in the user pages, without the tutorials")
-                .isBetween(1, 40_000);
+                .isBetween(1, 37_400);
     }
 
     @Test
