@@ -7,6 +7,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
@@ -129,7 +130,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static <E> DistributedTopic<E> created(DistributedTopic<E> topic) {
-        var unused = topic.subscriptions();
+        topic.subscribeTemporarily(HeaderFilter.ALL).close(); // no reading call creates a topic
         return topic;
     }
 

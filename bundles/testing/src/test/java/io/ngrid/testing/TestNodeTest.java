@@ -164,6 +164,8 @@ class TestNodeTest {
                 directory.resolve("topic.cfg"), "name = news\ndedup.window = 1h\ncodec = kryo\n" + classes);
         DistributedMap<String, Order> map = grid.map(mapFile, Codecs.string(), ORDERS);
         DistributedTopic<Order> topic = grid.topic(topicFile, ORDERS);
+        grid.topic("plain", Codecs.string());
+        assertThat(grid.node().topics()).map(TopicSettings::name).containsExactlyInAnyOrder("news", "plain");
         DistributedQueue<Order> mail = topic.subscribe("mail", HeaderFilter.ALL);
 
         map.put("ann", new Order(1));

@@ -131,6 +131,10 @@ class OperatorTextsTest extends LinksFixture {
             assertThat(service.monitoring().queues())
                     .map(QueueSummary::displayName)
                     .contains("orders/eu", "orders/eu.dlq", "bk/news: all.of\\nit (client shop/1)");
+            service.queues(OPERATOR).pause("orders_x2F_eu");
+            assertThat(service.monitoring().findings())
+                    .anyMatch(finding -> finding.name().equals("orders_x2F_eu")
+                            && finding.summary().startsWith("Queue orders/eu is paused"));
             assertThat(service.json().write(service.monitoring().topics())).contains("\"displayName\":\"bk/news\"");
         }
         QueueSettings old = QueueSettings.of("bk_x2F_news.bk_client_1.all-0d7a44900b0b1628", "string")

@@ -15,8 +15,10 @@ import io.ngrid.spi.view.OverdueSingleton;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -104,7 +106,27 @@ final class Findings {
                 .filter(queue -> queue.source().isEmpty())
                 .forEach(queue -> queue(queue, full.contains(queue.name()), found));
         found.sort(BY_URGENCY);
-        return List.copyOf(found);
+        Map<String, String> addresses = new HashMap<>();
+        queues.stream()
+                .filter(queue -> !queue.displayName().equals(queue.name()))
+                .forEach(queue -> addresses.put(queue.name(), queue.displayName()));
+        return found.stream()
+                .map(finding -> asApplicationsName(finding, addresses))
+                .toList();
+    }
+
+    /** Only the summary changes, because commands and programs need the stored name. */
+    private static Finding asApplicationsName(Finding finding, Map<String, String> addresses) {
+        String address = finding.subject() == Subject.QUEUE ? addresses.get(finding.name()) : null;
+        return address == null
+                ? finding
+                : new Finding(
+                        finding.severity(),
+                        finding.code(),
+                        finding.subject(),
+                        finding.name(),
+                        finding.summary().replace(" " + finding.name() + " ", " " + address + " "),
+                        finding.advice());
     }
 
     private static int rank(String code) {
