@@ -32,6 +32,7 @@ import org.osgi.framework.FrameworkListener;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
+import org.osgi.framework.hooks.service.EventListenerHook;
 import org.osgi.framework.launch.Framework;
 import org.osgi.framework.launch.FrameworkFactory;
 import org.osgi.framework.startlevel.BundleStartLevel;
@@ -194,6 +195,17 @@ final class Container implements AutoCloseable {
             }
         };
         framework.getBundleContext().addServiceListener(listener, filter);
+    }
+
+    /** Runs an action when a service of this type has been registered, before any listener is notified. */
+    void beforeListenersSee(String type, Runnable action) {
+        EventListenerHook hook = (event, listeners) -> {
+            String[] types = (String[]) event.getServiceReference().getProperty(Constants.OBJECTCLASS);
+            if (event.getType() == ServiceEvent.REGISTERED && List.of(types).contains(type)) {
+                action.run();
+            }
+        };
+        framework.getBundleContext().registerService(EventListenerHook.class, hook, null);
     }
 
     boolean has(String filter) throws InvalidSyntaxException {

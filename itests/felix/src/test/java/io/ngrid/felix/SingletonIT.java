@@ -2,6 +2,7 @@ package io.ngrid.felix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.SingletonBundle;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleException;
 
 /** Singletons stop while their component is active and their lock is held, whatever stops first. */
 class SingletonIT {
@@ -135,6 +138,28 @@ class SingletonIT {
 
         holder.stop();
         holder.start();
+
+        assertGranted("second", "holder locked");
+    }
+
+    @Test
+    void theLocksOfABundleThatStopsDuringTheRegistrationOfTheNodeAreNoLongerRenewed() throws Exception {
+        Container container = container();
+        byte[] jar = SingletonBundle.lockHolder("holder", journal);
+        CompletableFuture<Bundle> stopped = new CompletableFuture<>();
+        container.beforeListenersSee("io.ngrid.api.NGridNode", () -> {
+            try {
+                Bundle holder = container.install(jar);
+                holder.stop();
+                stopped.complete(holder);
+            } catch (BundleException e) {
+                stopped.completeExceptionally(e);
+            }
+        });
+        configureAlone(container, "60s");
+        assertGranted("first", "holder locked");
+
+        assertTimeoutPreemptively(Container.TIMEOUT, () -> stopped.get().start());
 
         assertGranted("second", "holder locked");
     }

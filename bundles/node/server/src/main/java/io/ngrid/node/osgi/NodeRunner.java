@@ -49,7 +49,8 @@ public final class NodeRunner {
     private @Nullable String lastFailure;
     private boolean stopped;
 
-    private record Running(NGridConfig config, NGridNode node, ServiceRegistration<?> registration) {}
+    private record Running(
+            NGridConfig config, NGridNode node, StoppedBundles listener, ServiceRegistration<?> registration) {}
 
     @Activate
     public NodeRunner(
@@ -194,9 +195,12 @@ public final class NodeRunner {
         node.addListener(check);
         check.changed(node);
         String[] types = {NGridNode.class.getName(), NodeView.class.getName()};
+        StoppedBundles listener = new StoppedBundles((ListenerHost) node);
+        bundle.addBundleListener(listener);
         return new Running(
                 config,
                 node,
+                listener,
                 bundle.registerService(types, new NodeServiceFactory((ListenerHost) node), properties(config, node)));
     }
 
@@ -222,6 +226,7 @@ public final class NodeRunner {
         if (current != null) {
             drain(current);
             current.registration().unregister(); // from here on, callers wait for the next node
+            bundle.removeBundleListener(current.listener());
             current.node().close();
         }
     }

@@ -52,6 +52,9 @@ class NodeRunnerTest {
     private BundleContext context() {
         return (BundleContext) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {BundleContext.class}, (proxy, method, args) -> {
+                    if (method.getName().endsWith("BundleListener")) {
+                        return null;
+                    }
                     assertThat(method.getName()).isEqualTo("registerService");
                     if (args[1] instanceof String reason) {
                         refused.add(reason);

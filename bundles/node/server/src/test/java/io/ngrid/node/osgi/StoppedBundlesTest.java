@@ -10,6 +10,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.node.client.ListenerHost;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleReference;
 
@@ -53,11 +53,10 @@ class StoppedBundlesTest {
     void closesOnlyListenersOfStoppedBundle(@TempDir Path directory) throws Exception {
         BundleLoader stopping = new BundleLoader();
         BundleLoader other = new BundleLoader();
-        StoppedBundles component =
-                new StoppedBundles(other.implement(BundleContext.class, (proxy, method, args) -> null));
+
         try (NGridNode node = NGridNodes.start(
                 Timeouts.config().port(0).dataDirectory(directory).build())) {
-            component.bindNode(node);
+
             var map = node.map("m", Codecs.string(), Codecs.string());
             CompletableFuture<Thread> nodeListenerThread = new CompletableFuture<>();
             CompletableFuture<Thread> mapListenerThread = new CompletableFuture<>();
@@ -73,7 +72,8 @@ class StoppedBundlesTest {
                     .get();
             map.addListener(other.listener(MapListener.class, survivor));
 
-            component.bundleChanged(new BundleEvent(BundleEvent.STOPPED, stopping.getBundle()));
+            new StoppedBundles((ListenerHost) node)
+                    .bundleChanged(new BundleEvent(BundleEvent.STOPPED, stopping.getBundle()));
 
             assertThat(workerThread.get().isAlive()).isFalse();
             nodeListenerThread.get().join();
