@@ -13,6 +13,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TemporaryQueue;
 import io.ngrid.node.loop.NodeOptions;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
@@ -130,7 +131,9 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static <E> DistributedTopic<E> created(DistributedTopic<E> topic) {
-        topic.subscribeTemporarily(HeaderFilter.ALL).close(); // no reading call creates a topic
+        // No reading call creates a topic.
+        topic.subscribeTemporarily(HeaderFilter.ALL, TemporaryQueue.DEFAULT_CAPACITY_BYTES)
+                .close();
         return topic;
     }
 

@@ -175,7 +175,9 @@ class TestNodeTest {
         assertThat(mail).containsExactly(new Order(2));
         grid.advance(Duration.ofSeconds(61));
         assertThat(map.get("ann")).isNull();
-        assertThat(grid.node().topics()).extracting(TopicSettings::dedupWindow).containsExactly(Duration.ofHours(1));
+        assertThat(grid.node().topics())
+                .extracting(TopicSettings::dedupWindow)
+                .containsExactly(Duration.ofHours(1), null);
 
         assertThatThrownBy(() -> grid.map(mapFile, Codecs.bytes(), ORDERS))
                 .hasMessageContainingAll("map.cfg", "key.codec string", "bytes");
