@@ -42,7 +42,7 @@ public final class ReleaseInstallCommand extends NodeCommand {
 
     @Override
     void run(Output out) {
-        out.print("Checking " + file);
+        out.print("Checking " + file + "; Ctrl-C does not stop an installation that has started");
         follow(cluster().installRelease(Path.of(file), force, timeout), out);
     }
 

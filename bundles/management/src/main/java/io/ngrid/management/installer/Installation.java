@@ -22,6 +22,8 @@ final class Installation implements Runnable {
     private static final String PREVIOUS_FEATURES = "previous.features";
     private static final String REPOSITORY = "repository";
     private static final String PREVIOUS_REPOSITORY = "previous.repository";
+    private static final String BUNDLES = "bundles";
+    private static final String PREVIOUS_BUNDLES = "previous.bundles";
     private static final String REASON = "reason";
 
     /** The end of the lock's lease that is kept for the return to the previous release. */
@@ -97,7 +99,7 @@ final class Installation implements Runnable {
     private Phase prepare() throws Exception {
         Set<String> installed = releases.installed();
         plan.with(PREVIOUS_REPOSITORY, releases.uri(previous));
-        releases.requireArtifacts(previous);
+        releases.requireReplaceable(previous);
         releases.add(version, plan.kar());
         plan.with(REPOSITORY, releases.uri(version));
         releases.requireRemovableAbove(version);
@@ -105,17 +107,20 @@ final class Installation implements Runnable {
         progress.step("Resolving " + String.join(", ", replacements));
         releases.simulate(replacements);
         plan.withAll(PREVIOUS_FEATURES, installed).withAll(FEATURES, replacements);
+        plan.withAll(BUNDLES, releases.bundlesOnlyIn(version, previous))
+                .withAll(PREVIOUS_BUNDLES, releases.bundlesOnlyIn(previous, version));
         health.record();
         return Phase.INSTALL;
     }
 
     private Phase install() throws Exception {
         progress.step("Installing " + version + ": workers finish their elements, and the node restarts");
-        releases.install(uri(REPOSITORY), plan.all(FEATURES));
+        deploy(REPOSITORY, FEATURES);
         health.await(plan.number(Plan.TIMEOUT_MILLIS), plan.number(Plan.LOCKED_UNTIL_MILLIS) - RETURN_MILLIS);
         optional("the access lists may lack rules for new operations", this::addAccessRules);
         optional("cannot check the boot features", this::warnAboutBootFeatures);
         optional(previous + " is still offered by feature:list", () -> releases.remove(previous));
+        warnAboutDeployedKar(previous);
         return end(
                 true,
                 "the node runs " + version
@@ -131,10 +136,16 @@ final class Installation implements Runnable {
                             + " was not reinstalled; check the level with ngrid:status on another node, and use feature:install -u");
         }
         progress.step("Returning to " + previous + ", because " + failure);
-        releases.install(uri(PREVIOUS_REPOSITORY), plan.all(PREVIOUS_FEATURES));
+        deploy(PREVIOUS_REPOSITORY, PREVIOUS_FEATURES);
         removeNewRelease();
         health.await(Math.max(plan.number(Plan.TIMEOUT_MILLIS), Plan.DEFAULT_TIMEOUT_MILLIS), Long.MAX_VALUE);
         return end(false, "the node runs " + previous + " again, because " + failure);
+    }
+
+    private void deploy(String repository, String features) throws Exception {
+        releases.removeUnlessInstalled(plan.all(FEATURES), plan.all(BUNDLES));
+        releases.removeUnlessInstalled(plan.all(PREVIOUS_FEATURES), plan.all(PREVIOUS_BUNDLES));
+        releases.install(uri(repository), plan.all(features));
     }
 
     private Phase failed(Phase phase, String reason) {
@@ -163,6 +174,7 @@ final class Installation implements Runnable {
     /** Otherwise Karaf would prefer its features, if they have the higher version. */
     private void removeNewRelease() {
         optional(version + " is still offered by feature:list", () -> releases.remove(version));
+        warnAboutDeployedKar(version);
     }
 
     private void addAccessRules() throws Exception {
@@ -185,6 +197,14 @@ final class Installation implements Runnable {
             progress.warn(
                     "bin/karaf clean would reinstall the version of NGrid that " + file
                             + " names, which may not open the data. Run this command again afterwards, or replace the distribution");
+        }
+    }
+
+    private void warnAboutDeployedKar(String removed) {
+        Path file = Path.of(context.getProperty("karaf.base"), "deploy", "ngrid-features-" + removed + ".kar");
+        if (Files.exists(file)) {
+            progress.warn("delete " + file
+                    + ", or Karaf offers it again at its next start, and feature:install can run both versions");
         }
     }
 

@@ -21,6 +21,7 @@ final class NodeHealth {
     private static final String READY = "before.ready";
     private static final String BUNDLES = "before.bundles";
     private static final String GATEWAYS = "before.gateways";
+    private static final String IMPAIRED = "before.impaired";
     private static final String REFUSED = "before.refused";
 
     private static final long POLL_MILLIS = 200;
@@ -63,7 +64,8 @@ final class NodeHealth {
         ObjectName node = node();
         plan.with(READY, node != null && (Boolean) server.getAttribute(node, "Ready"))
                 .withAll(BUNDLES, active)
-                .withAll(GATEWAYS, gateways())
+                .withAll(GATEWAYS, gateways().keySet())
+                .withAll(IMPAIRED, problems(gateways()).keySet())
                 .withAll(REFUSED, refused().keySet());
     }
 
@@ -140,7 +142,15 @@ final class NodeHealth {
             if (wasReady() && !(Boolean) server.getAttribute(node, "Ready")) {
                 return notReady(node);
             }
-            return gateways().containsAll(plan.all(GATEWAYS))
+            Map<String, String> gateways = gateways();
+            Map<String, String> problems = problems(gateways);
+            problems.keySet().removeAll(plan.all(IMPAIRED));
+            if (!problems.isEmpty()) {
+                return new Problem(String.join("; ", problems.values()), true, "");
+            }
+            Set<String> expected = plan.all(GATEWAYS);
+            expected.removeAll(plan.all(IMPAIRED)); // a JMS factory has a gateway only while its file is refused
+            return gateways.keySet().containsAll(expected)
                     ? null
                     : new Problem("the AMQP server has not started", false, "");
         } catch (JMException | JMRuntimeException e) { // the MBean was unregistered meanwhile
@@ -177,11 +187,19 @@ final class NodeHealth {
                 .orElse(null);
     }
 
-    private Set<String> gateways() throws JMException {
-        Set<String> names = new TreeSet<>();
-        server.queryNames(new ObjectName("io.ngrid:type=Gateway,*"), null)
-                .forEach(name -> names.add(name.getKeyProperty("name")));
-        return names;
+    /** The problem of each gateway; empty if it works. */
+    private Map<String, String> gateways() throws JMException {
+        Map<String, String> gateways = new TreeMap<>();
+        for (ObjectName name : server.queryNames(new ObjectName("io.ngrid:type=Gateway,*"), null)) {
+            gateways.put(name.getKeyProperty("name"), (String) server.getAttribute(name, "Problem"));
+        }
+        return gateways;
+    }
+
+    private static Map<String, String> problems(Map<String, String> gateways) {
+        Map<String, String> problems = new TreeMap<>(gateways);
+        problems.values().removeIf(String::isEmpty);
+        return problems;
     }
 
     /** The reasons by PID, as RefusedFiles publishes them. A listener's key is not stable, so only files count. */

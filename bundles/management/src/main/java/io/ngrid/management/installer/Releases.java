@@ -18,18 +18,23 @@ import java.util.stream.Stream;
 import org.apache.karaf.features.ConfigFileInfo;
 import org.apache.karaf.features.Dependency;
 import org.apache.karaf.features.Feature;
+import org.apache.karaf.features.FeatureState;
 import org.apache.karaf.features.FeaturesService;
 import org.apache.karaf.features.FeaturesService.Option;
 import org.apache.karaf.features.Repository;
 import org.apache.karaf.kar.KarService;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
 import org.osgi.framework.Version;
+import org.osgi.framework.VersionRange;
+import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.util.tracker.ServiceTracker;
 
 /** The releases of NGrid in Karaf. Each is a feature repository named {@code ngrid-VERSION}, which usually comes from a KAR. */
 final class Releases {
     private static final String PREFIX = "ngrid-";
+    private static final String OURS = "mvn:io.ngrid/";
     private static final String CORE = "ngrid-core";
     private static final long SERVICE_MILLIS = 120_000;
 
@@ -102,18 +107,20 @@ final class Releases {
         return ids;
     }
 
-    /** Fails unless the installed bundles could be installed again. */
-    void requireArtifacts(String version) {
-        for (Bundle bundle : context.getBundles()) {
-            if (bundle.getLocation().startsWith("mvn:io.ngrid/")) {
-                try {
-                    open(bundle.getLocation()).close();
-                } catch (IOException e) {
-                    throw new IllegalStateException(
-                            "a return would fail, as " + bundle.getLocation()
-                                    + " is in no repository; run kar:install with the KAR of " + version,
-                            e);
-                }
+    /** Fails unless the installed bundles are running, and could be installed again. */
+    void requireReplaceable(String version) {
+        for (Bundle bundle : ours()) {
+            if (!bundle.adapt(BundleStartLevel.class).isPersistentlyStarted()) {
+                throw new IllegalStateException("Karaf would start the stopped bundle " + bundle.getSymbolicName()
+                        + "; start it, or uninstall its feature");
+            }
+            try {
+                open(bundle.getLocation()).close();
+            } catch (IOException e) {
+                throw new IllegalStateException(
+                        "a return would fail, as " + bundle.getLocation()
+                                + " is in no repository; run kar:install with the KAR of " + version,
+                        e);
             }
         }
     }
@@ -147,17 +154,60 @@ final class Releases {
                 continue;
             }
             for (Dependency dependency : dependent.getDependencies()) {
-                Optional<String> wanted = feature(release, dependency.getName()).map(Feature::getId);
-                if (wanted.isPresent()
-                        && dependency.hasVersion()
-                        && Stream.of(service.getFeatures(dependency.getName(), dependency.getVersion()))
-                                .noneMatch(accepted -> accepted.getId().equals(wanted.get()))) {
+                Optional<Feature> wanted = feature(release, dependency.getName());
+                if (wanted.isPresent() && dependency.hasVersion() && !accepts(dependency, wanted.get())) {
                     throw new IllegalStateException(
                             "the feature " + dependent.getId() + " accepts only " + dependency.getName() + " "
                                     + dependency.getVersion() + "; give it a range such as [1.5,2)");
                 }
             }
         }
+    }
+
+    /** For a range, Karaf's lookup returns only the highest match. */
+    private boolean accepts(Dependency dependency, Feature feature) throws Exception {
+        return dependency.getVersion().matches("[\\[(].*")
+                ? new VersionRange(dependency.getVersion()).includes(Version.parseVersion(feature.getVersion()))
+                : Stream.of(features().getFeatures(dependency.getName(), dependency.getVersion()))
+                        .anyMatch(accepted -> accepted.getId().equals(feature.getId()));
+    }
+
+    /** The locations of the bundles that one release has and another lacks. */
+    Set<String> bundlesOnlyIn(String version, String other) throws Exception {
+        Set<String> locations = bundles(version);
+        locations.removeAll(bundles(other));
+        return locations;
+    }
+
+    private Set<String> bundles(String version) throws Exception {
+        Set<String> locations = new TreeSet<>();
+        for (Feature feature : of(version).getFeatures()) {
+            Stream.concat(
+                            feature.getBundles().stream(),
+                            feature.getConditional().stream().flatMap(part -> part.getBundles().stream()))
+                    .map(bundle -> bundle.getLocation().strip())
+                    .filter(location -> location.startsWith(OURS))
+                    .forEach(locations::add);
+        }
+        return locations;
+    }
+
+    /** Karaf forgets the bundles that an unfinished deployment has installed, so it would never start or uninstall them. */
+    void removeUnlessInstalled(Set<String> ids, Set<String> locations) throws InterruptedException, BundleException {
+        FeaturesService service = features();
+        if (ids.stream().allMatch(id -> service.getState(id) == FeatureState.Uninstalled)) {
+            for (Bundle bundle : ours()) {
+                if (locations.contains(bundle.getLocation())) {
+                    bundle.uninstall();
+                }
+            }
+        }
+    }
+
+    private List<Bundle> ours() {
+        return Stream.of(context.getBundles())
+                .filter(bundle -> bundle.getLocation().startsWith(OURS))
+                .toList();
     }
 
     void simulate(Set<String> ids) throws Exception {
@@ -219,6 +269,10 @@ final class Releases {
                         .count()
                 > 1) {
             throw new IllegalStateException("Karaf has installed two versions of NGrid; feature:list -i shows them");
+        }
+        // Karaf does not start them when it repeats a deployment that it had already recorded.
+        for (Bundle bundle : ours()) {
+            bundle.start();
         }
     }
 

@@ -126,7 +126,8 @@ final class Findings {
                         finding.subject(),
                         finding.name(),
                         finding.summary().replace(" " + finding.name() + " ", " " + address + " "),
-                        finding.advice());
+                        finding.advice(),
+                        finding.sequence());
     }
 
     private static int rank(String code) {

@@ -82,7 +82,7 @@ record InstallationGuard(NodeView view) {
         return token;
     }
 
-    private Optional<LockView> holder() {
+    Optional<LockView> holder() {
         return view.locks().stream()
                 .filter(lock -> lock.name().equals(LockView.INSTALLATION))
                 .findAny();
@@ -122,7 +122,8 @@ record InstallationGuard(NodeView view) {
 
     private static void override(String obstacle, boolean force, Consumer<String> warnings) {
         if (!force) {
-            throw refused(obstacle + ". To accept that calls wait or time out until it is back, add --force");
+            throw refused(obstacle
+                    + ". To accept that calls wait or time out until it is back, add --force, or force=true in JMX");
         }
         warnings.accept(obstacle);
     }

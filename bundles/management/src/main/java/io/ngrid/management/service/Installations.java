@@ -188,7 +188,8 @@ final class Installations {
         headers.putValue(Constants.BUNDLE_ACTIVATOR, InstallerActivator.class.getName());
         headers.putValue(
                 Constants.IMPORT_PACKAGE,
-                "javax.management,org.apache.karaf.features,org.apache.karaf.kar,org.osgi.framework,org.osgi.util.tracker,org.slf4j");
+                "javax.management,org.apache.karaf.features,org.apache.karaf.kar,org.osgi.framework,"
+                        + "org.osgi.framework.startlevel,org.osgi.util.tracker,org.slf4j");
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         try (JarOutputStream jar = new JarOutputStream(content, manifest)) {
             for (URL entry : Collections.list(
@@ -215,6 +216,23 @@ final class Installations {
         long token = Long.parseLong(plan.getOrDefault(Plan.TOKEN, "0"));
         if (token != 0) {
             view.endInstallation(token);
+        }
+    }
+
+    /** Releases this node's lock if it has no installer, as after bin/karaf clean, or a downgrade to 1.5.0 and a manual upgrade. */
+    synchronized void releaseAbandonedLock() {
+        if (karaf == null
+                || karaf.getBundle(LOCATION) != null
+                || !view.status().quorums().writesAllowed()) {
+            return;
+        }
+        try {
+            new InstallationGuard(view)
+                    .holder()
+                    .filter(lock -> lock.node().equals(view.status().node().value()))
+                    .ifPresent(lock -> view.endInstallation(lock.token()));
+        } catch (NGridException e) {
+            // The next call tries again.
         }
     }
 

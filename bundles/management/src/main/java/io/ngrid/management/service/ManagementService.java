@@ -29,6 +29,7 @@ import org.osgi.framework.BundleContext;
 public final class ManagementService implements Management, AutoCloseable {
     private static final long FILE_CHECK_SECONDS = 30;
     private static final long EXPIRY_CHECK_SECONDS = 60;
+    private static final long LOCK_CHECK_SECONDS = 10;
 
     private final NodeView view;
     private final NodeMonitoring monitoring;
@@ -64,6 +65,7 @@ public final class ManagementService implements Management, AutoCloseable {
         repeat(duplicates::refresh, FILE_CHECK_SECONDS);
         searches = new Searches(node, Searches.matchesIn(Runtime.getRuntime().maxMemory()), System::nanoTime);
         repeat(searches::expire, EXPIRY_CHECK_SECONDS);
+        repeat(installations::releaseAbandonedLock, LOCK_CHECK_SECONDS);
     }
 
     private void repeat(Runnable task, long seconds) {

@@ -6,6 +6,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -49,7 +51,11 @@ record ReleaseArchive(String version, int level) {
             String features = new String(content(kar, repositories.get(0).group()), UTF_8);
             for (MatchResult artifact : ARTIFACT.matcher(features).results().toList()) {
                 String suffix = artifact.group(3) == null ? ".jar" : "-" + artifact.group(4) + "." + artifact.group(3);
-                entry(kar, path(artifact.group(1), artifact.group(2), suffix));
+                String name = path(artifact.group(1), artifact.group(2), suffix);
+                byte[] content = content(kar, name);
+                if (suffix.endsWith(".jar") && !isCompleteJar(content)) {
+                    throw new IOException(name + " is truncated");
+                }
             }
             return new ReleaseArchive(version, level(content(kar, path("ngrid-spi", version, ".jar"))));
         }
@@ -68,16 +74,18 @@ record ReleaseArchive(String version, int level) {
         }
     }
 
-    private static ZipEntry entry(JarFile kar, String name) throws IOException {
+    /** Karaf reads only a bundle's manifest before it uninstalls the old one. A jar ends with this record, unless it has a comment. */
+    private static boolean isCompleteJar(byte[] jar) {
+        int end = jar.length - JarFile.ENDHDR;
+        return end >= 0 && ByteBuffer.wrap(jar).order(ByteOrder.LITTLE_ENDIAN).getInt(end) == JarFile.ENDSIG;
+    }
+
+    private static byte[] content(JarFile kar, String name) throws IOException {
         ZipEntry entry = kar.getEntry(name);
         if (entry == null) {
             throw new IOException(name + " is missing");
         }
-        return entry;
-    }
-
-    private static byte[] content(JarFile kar, String name) throws IOException {
-        try (InputStream in = kar.getInputStream(entry(kar, name))) {
+        try (InputStream in = kar.getInputStream(entry)) {
             return in.readAllBytes();
         }
     }

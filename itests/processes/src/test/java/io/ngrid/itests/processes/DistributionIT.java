@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.demo.NodeProbe;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -153,7 +155,10 @@ class DistributionIT {
         useEveryBundle(amqpPort);
         assertThat(KarafNodes.shell(karaf, "ngrid:release-install " + next.file()))
                 .contains("nothing was installed: the cluster cannot spare this node");
-        assertThat(KarafNodes.shell(karaf, "ngrid:release-install --force " + next.file()))
+        String install = "ngrid:release-install --force " + next.file();
+        assertThat(KarafNodes.shell(karaf, "bundle:stop io.ngrid.json; " + install))
+                .contains("the stopped bundle io.ngrid.json");
+        assertThat(KarafNodes.shell(karaf, "bundle:start io.ngrid.json; " + install))
                 .contains("Warning: bin/karaf clean would reinstall", "OK: the node runs " + next.version());
         awaitShell("bundle:list -l", "mvn:io.ngrid/ngrid-console/" + next.version());
         awaitProbe("ready", 200);
@@ -166,6 +171,7 @@ class DistributionIT {
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(classesWithOldCopies()).isEmpty());
 
+        returnsAfterAKillIfTheAmqpServerDoesNotStart(next, amqpPort);
         Files.delete(karaf.base().resolve("etc/io.ngrid.node.cfg"));
         await().atMost(LONG)
                 .until(() -> Loopback.get(karaf.httpPort(), "/ngrid-metrics/metrics")
@@ -177,6 +183,35 @@ class DistributionIT {
     }
 
     /** The request names an address that the certificate does not, like a probe. */
+    /** The JVM dies while Karaf installs the bundles, and another program takes the AMQP port before it is back. */
+    private void returnsAfterAKillIfTheAmqpServerDoesNotStart(Kar running, int amqpPort) throws Exception {
+        int deployments = log().split("Installing bundles:", -1).length;
+        CompletableFuture<String> shell = CompletableFuture.supplyAsync(
+                () -> KarafNodes.shell(karaf, "ngrid:release-install --force " + System.getProperty("ngrid.kar")),
+                task -> new Thread(task).start());
+        await().atMost(LONG)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> log().split("Installing bundles:", -1).length > deployments);
+        karaf.kill();
+        shell.exceptionally(Throwable::toString).join();
+
+        Path progress = karaf.base().resolve("data/ngrid-install/progress.log");
+        try (ServerSocket taken = new ServerSocket(amqpPort, 1, InetAddress.getLoopbackAddress())) {
+            karaf.start();
+            await().atMost(Timeouts.HANG).until(() -> Files.readString(progress).contains("Returning to"));
+        }
+        await().atMost(Timeouts.HANG).until(() -> Files.readString(progress).contains("FAILED: "));
+
+        assertThat(Files.readString(progress))
+                .containsPattern(
+                        "FAILED: the node runs " + running.version() + " again, because .*Address already in use");
+        assertThat(KarafNodes.shell(karaf, "bundle:list -t 0 -l; ngrid:lock-list; ngrid:queue-browse default"))
+                .contains("kept")
+                .doesNotContain("ngrid-installer", "release-install")
+                .doesNotContainPattern(
+                        "mvn:io.ngrid/\\S+/" + Pattern.quote(Kar.built().version()) + "\\b");
+    }
+
     /** JmsIT checks the class loaders of JMS factories that have been used. */
     private void useEveryBundle(int amqpPort) throws Exception {
         awaitProbe("ready", 200);

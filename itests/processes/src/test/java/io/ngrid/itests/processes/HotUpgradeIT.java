@@ -240,7 +240,7 @@ class HotUpgradeIT {
             assertRuns(node, built, last);
         }
         upgradeAndRollBack(Release.LAST, last, built);
-        leader().run("ngrid:lock-break --force ngrid.release-install");
+        eventually().until(() -> !leader().run("ngrid:lock-list").contains("ngrid.release-install"));
         if (Release.LAST.hasLowerLevel()) {
             raiseFeatureLevel(Release.CURRENT);
         }
@@ -267,7 +267,7 @@ class HotUpgradeIT {
         Path feature = Files.writeString(karafs.directory().resolve("shop.xml"), """
                 <features name="shop" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
                   <feature name="shop" version="1.0.0">
-                    <feature>ngrid</feature>
+                    <feature version="[0,2)">ngrid</feature>
                     <bundle>%s</bundle>
                   </feature>
                 </features>
