@@ -34,6 +34,10 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
+        createDirectory();
+    }
+
+    void createDirectory() throws IOException {
         directory = Files.createTempDirectory("karaf-").toAbsolutePath();
     }
 

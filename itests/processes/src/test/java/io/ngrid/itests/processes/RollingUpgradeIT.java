@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.demo.Comparison;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrades three nodes from an old release to this build, one at a time and under load. */
 @Tag("slow")
@@ -23,19 +25,20 @@ class RollingUpgradeIT {
 
     private final ClientLoad load = new ClientLoad(cluster);
 
+    @Test
+    void noCallFailsDuringUpgradeFromTheLastRelease() throws IOException {
+        upgradeAndRollBack(Release.LAST);
+    }
+
+    @Tag("full")
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"CURRENT", "LEVEL_9"})
-    void noCallFailsDuringUpgradeAndRollback(Release old) throws IOException {
+    @MethodSource("earlierReleases")
+    void noCallFailsDuringUpgradeFromEarlierReleases(Release old) throws IOException {
         upgradeAndRollBack(old);
     }
 
-    /** The upgrade from level 5 passes the same level changes. */
-    @Test
-    @Tag("full")
-    void noCallFailsDuringUpgradeFromLevel9() throws IOException {
-        upgradeAndRollBack(Release.LEVEL_9);
+    static Set<Release> earlierReleases() {
+        return EnumSet.complementOf(EnumSet.of(Release.CURRENT, Release.LAST));
     }
 
     private void upgradeAndRollBack(Release old) throws IOException {

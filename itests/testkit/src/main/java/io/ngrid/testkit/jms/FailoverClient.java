@@ -6,6 +6,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.net.URI;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection with a thread that repeats one step. Every exception that the application would see is recorded. */
 final class FailoverClient {
-    /** Keeps the load from taking the processors from the nodes. */
-    private static final long PAUSE_MILLIS = 20;
 
     @FunctionalInterface
     interface Step {
@@ -28,12 +27,14 @@ final class FailoverClient {
     private final String name;
     private final JmsConnection connection;
     private final JmsHistory history;
+    private final Duration pause;
     private final AtomicInteger progress = new AtomicInteger();
     private final AtomicInteger failovers = new AtomicInteger();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private @Nullable Thread thread;
 
-    FailoverClient(String name, JmsConnection connection, JmsHistory history) throws JMSException {
+    FailoverClient(String name, JmsConnection connection, JmsHistory history, Duration pause) throws JMSException {
+        this.pause = pause;
         this.name = name;
         this.connection = connection;
         this.history = history;
@@ -75,7 +76,7 @@ final class FailoverClient {
                 if (step.run()) {
                     progress.incrementAndGet();
                 }
-            } while (!stopping.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+            } while (!stopping.await(pause.toMillis(), TimeUnit.MILLISECONDS));
         } catch (JMSException | InterruptedException | RuntimeException e) {
             history.error(name, e);
         }

@@ -11,6 +11,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -39,6 +40,7 @@ public final class JmsWorkload implements AutoCloseable {
     private final List<FailoverClient> clients = new ArrayList<>();
     private final List<FailoverClient> senders = new ArrayList<>();
     private final List<FailoverClient> relays = new ArrayList<>();
+    private Duration pause = Duration.ZERO;
 
     /** Takes the address of each node, such as {@code amqp://127.0.0.1:5672}. */
     public JmsWorkload(List<String> nodes, String user, String password) {
@@ -49,6 +51,12 @@ public final class JmsWorkload implements AutoCloseable {
 
     /** Subscribes, and then starts the clients. */
     public void start() throws JMSException {
+        start(Duration.ofMillis(20));
+    }
+
+    /** Each client pauses for this time after each step, so that the load does not take the processors from the nodes. */
+    public void start(Duration pause) throws JMSException {
+        this.pause = pause;
         try (Connection offline = connect(OFFLINE_CLIENT, 0)) {
             offline.createSession().createDurableConsumer(JmsSteps.EVENTS, JmsSteps.SUBSCRIPTION);
         }
@@ -80,7 +88,7 @@ public final class JmsWorkload implements AutoCloseable {
     }
 
     private FailoverClient client(String name) throws JMSException {
-        FailoverClient client = new FailoverClient(name, connect(name, clients.size()), history);
+        FailoverClient client = new FailoverClient(name, connect(name, clients.size()), history, pause);
         clients.add(client);
         return client;
     }
