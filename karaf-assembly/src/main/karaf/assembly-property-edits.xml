@@ -42,6 +42,13 @@
       <key>org.apache.felix.https.ssl.sni.hostCheck</key>
       <value>false</value>
     </edit>
+    <!-- JLine would warn about Karaf's parser whenever a command asks for a confirmation. -->
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>org.jline.reader.support.parsedline</key>
+      <value>true</value>
+    </edit>
     <!-- At every stop, Aries JMX ends its dispatchers when the MBean server goes, and then warns about the events that are under way. -->
     <edit>
       <file>org.ops4j.pax.logging.cfg</file>

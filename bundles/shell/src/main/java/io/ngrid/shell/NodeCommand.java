@@ -12,6 +12,7 @@ import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
+import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.IOException;
@@ -45,7 +46,7 @@ abstract class NodeCommand implements Action {
     @Override
     public final @Nullable Object execute() throws CommandException {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), role());
-        Destination.Fields.escape(this);
+
         Output out = Terminals.output(session);
         if (management == null) {
             String reason = MissingNode.reason(context);
@@ -56,11 +57,28 @@ abstract class NodeCommand implements Action {
             return null;
         }
         try {
+            Destination.Fields.escape(this, this::storedName);
             run(out);
         } catch (NGridException | StorageException | IllegalArgumentException | IllegalStateException e) {
             throw new CommandException(Printable.message(e.getMessage()), e);
         }
         return null;
+    }
+
+    /** Terminals show a client's subscription as {@code TOPIC: NAME (client ID)}, which is never a stored name. */
+    private String storedName(String text) {
+        if (!text.contains(": ")) {
+            return Escapes.ofInput(text);
+        }
+        List<String> names = monitoring().statusNow().queues().stream()
+                .filter(queue -> queue.displayName().equals(text))
+                .map(NodeStatus.QueueView::name)
+                .toList();
+        if (names.size() > 1) {
+            throw new IllegalArgumentException("several queues are shown as " + Printable.value(text) + "; use one of "
+                    + String.join(", ", names));
+        }
+        return names.isEmpty() ? text : names.get(0);
     }
 
     /** The role that the bundled ACL requires. */

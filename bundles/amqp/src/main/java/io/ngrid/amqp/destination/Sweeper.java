@@ -11,6 +11,7 @@ import io.ngrid.spi.gateway.Subscription;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,10 @@ final class Sweeper implements AutoCloseable {
         }
         if (lock == null && !selective.isEmpty() && System.nanoTime() - nextAttempt >= 0) {
             nextAttempt = System.nanoTime() + ATTEMPT_NANOS;
-            lock = node.lock(LOCK).tryAcquire().orElse(null);
+            Optional<HeldLock> acquired = node.lock(LOCK).tryAcquire();
+            // A closing node waits for this. A sweep that is still in flight does no harm.
+            acquired.ifPresent(granted -> granted.onLost(granted::close));
+            lock = acquired.orElse(null);
             lockNode = node;
             if (timer.isClosed()) {
                 resign();

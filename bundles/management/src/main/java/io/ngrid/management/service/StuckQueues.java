@@ -254,9 +254,11 @@ final class StuckQueues {
 
     private static String completedNothing(QueueView queue, long idleMillis) {
         DeliveryView deliveries = queue.deliveries();
-        return "has completed none of its "
-                + Units.count(queue.size() + deliveries.inFlight() + deliveries.delayed(), "element") + " for "
-                + Units.rounded(idleMillis);
+        long elements = queue.size() + deliveries.inFlight() + deliveries.delayed();
+        return (elements == 1
+                        ? "has not completed its only element"
+                        : "has completed none of its " + Units.count(elements, "element"))
+                + " for " + Units.rounded(idleMillis);
     }
 
     private static String inspect(QueueView queue, Blocker element) {

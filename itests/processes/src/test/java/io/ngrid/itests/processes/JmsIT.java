@@ -8,6 +8,7 @@ import io.ngrid.itests.watcher.Watcher;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSSecurityRuntimeException;
+import jakarta.jms.Topic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -67,6 +68,20 @@ class JmsIT {
     private static void send(String user, String password, String queue) {
         try (JMSContext jms = connect(user, password)) {
             jms.createProducer().send(jms.createQueue(queue), "from " + user);
+        }
+    }
+
+    @Test
+    void commandsAcceptASubscriptionAsTerminalsShowIt() {
+        try (JMSContext jms = connect("karaf", "karaf")) {
+            jms.setClientID("billing-app");
+            Topic topic = jms.createTopic("bulletins/eu");
+            jms.createDurableConsumer(topic, "daily").close();
+            jms.createProducer().send(topic, "first bulletin");
+
+            assertThat(KARAF.run("ngrid:queue-browse 'bulletins/eu: daily (client billing-app)'"))
+                    .contains("first bulletin");
+            jms.unsubscribe("daily");
         }
     }
 
