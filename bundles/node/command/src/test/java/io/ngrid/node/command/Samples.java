@@ -85,7 +85,12 @@ public final class Samples {
     private Action delivery() {
         return switch (random.nextInt(9)) {
             case 7 -> new DeliveryAction.AddDeadLetters(text(), list(this::bytes), text());
-            case 0 -> new DeliveryAction.Receive(text(), random.nextInt(), number());
+            case 0 ->
+                new DeliveryAction.Receive(
+                        text(),
+                        random.nextInt(),
+                        1 + Math.floorMod(number(), DeliveryAction.MAX_LEASE_NANOS),
+                        random.nextBoolean());
             case 1 -> new DeliveryAction.Ack(deliveryId());
             case 2 -> new DeliveryAction.Nack(deliveryId(), number(), random.nextBoolean(), text());
             case 3 -> new DeliveryAction.Extend(deliveryId(), number());
