@@ -91,6 +91,8 @@
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <ngrid.test.seed>1</ngrid.test.seed>
+    <!-- The percentage of its tries that a property test runs. The profiles ci and full run all. -->
+    <ngrid.test.tries>10</ngrid.test.tries>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
     <!-- The profile ci adds the tests with the tag "slow", and the profile full also those with the tag "full". -->
     <ngrid.test.excludedTags>slow,full</ngrid.test.excludedTags>
@@ -499,6 +501,7 @@
               <!-- Only ends a test that hangs. -->
               <junit.jupiter.execution.timeout.default>${ngrid.test.timeout}</junit.jupiter.execution.timeout.default>
               <ngrid.test.seed>${ngrid.test.seed}</ngrid.test.seed>
+              <ngrid.test.tries>${ngrid.test.tries}</ngrid.test.tries>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
@@ -519,6 +522,7 @@
               <!-- Only ends a test that hangs. -->
               <junit.jupiter.execution.timeout.default>${ngrid.test.timeout}</junit.jupiter.execution.timeout.default>
               <ngrid.test.seed>${ngrid.test.seed}</ngrid.test.seed>
+              <ngrid.test.tries>${ngrid.test.tries}</ngrid.test.tries>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
@@ -582,6 +586,12 @@
           <version>${spotless.version}</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/main/java/**/*.java</include>
+                <include>src/test/java/**/*.java</include>
+                <!-- The root module formats the examples that have no parent. -->
+                <include>bundles/examples/*/src/*/java/com/example/**/*.java</include>
+              </includes>
               <palantirJavaFormat>
                 <version>${palantir.java.format.version}</version>
               </palantirJavaFormat>
@@ -659,6 +669,7 @@
       <id>ci</id>
       <properties>
         <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
+        <ngrid.test.tries>100</ngrid.test.tries>
         <ngrid.compiler.warnings>-XepDisableWarningsInGeneratedCode</ngrid.compiler.warnings>
       </properties>
     </profile>
@@ -667,6 +678,7 @@
       <id>full</id>
       <properties>
         <ngrid.test.excludedTags/>
+        <ngrid.test.tries>100</ngrid.test.tries>
         <ngrid.test.seed/>
         <ngrid.test.timeout>60m</ngrid.test.timeout>
       </properties>
@@ -736,11 +748,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone, NullAway and Spotless. The demo and the scripts in itests/bin build without them. -->
+      <!-- -Dlint adds Error Prone, NullAway and Spotless. .ci/run sets it. -->
       <id>lint</id>
       <activation>
         <property>
-          <name>!demo</name>
+          <name>lint</name>
         </property>
       </activation>
       <build>
@@ -808,16 +820,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/main/java/**/*.java</include>
-                  <include>src/test/java/**/*.java</include>
-                  <!-- The root module formats the examples that have no parent. -->
-                  <include>bundles/examples/*/src/*/java/com/example/**/*.java</include>
-                </includes>
-              </java>
-            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -827,7 +829,7 @@
       <id>lint-again</id>
       <activation>
         <property>
-          <name>!demo</name>
+          <name>lint</name>
         </property>
         <file>
           <exists>${basedir}/target/not-linted</exists>

@@ -2,7 +2,6 @@
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 bin=${JAVA_HOME:+$JAVA_HOME/bin/} # where java and javac are
-no_linters=-P-lint,-lint-again
 launcher= # a command that runs the JVM; a script may set it
 
 # build MODULE PHASE: runs Maven up to that phase if a source is newer than the last build, and sets classpath.
@@ -11,7 +10,7 @@ build() {
   local list=itests/$1/target/classpath
   if [ ! -f "$list" ] || [ -n "$(find pom.xml bundles itests -name target -prune -o -name node_modules -prune -o \
       \( -name pom.xml -o -path '*/src/main/*' \) -newer "$list" -print -quit)" ]; then
-    ./mvnw -q -B "$no_linters" -DskipTests "$2" -pl "itests/$1" -am
+    ./mvnw -q -B -DskipTests "$2" -pl "itests/$1" -am
     touch "$list"
   fi
   classpath=${NGRID_CLASSES:+$NGRID_CLASSES:}itests/$1/target/classes:$(cat "$list")

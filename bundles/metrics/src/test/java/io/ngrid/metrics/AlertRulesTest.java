@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ class AlertRulesTest {
     private static final Path CASES = Path.of("src/test/prometheus/ngrid-alerts-test.yaml");
 
     @Test
+    @Tag("slow")
     void rulesAreValidAndFireAsSpecified() throws IOException, InterruptedException {
         assertThat(Promtool.run("", "check", "rules", "--lint-fatal", RULES.toString()))
                 .contains("SUCCESS");

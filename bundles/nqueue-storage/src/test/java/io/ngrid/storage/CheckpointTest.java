@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CheckpointTest {
@@ -195,6 +196,7 @@ class CheckpointTest {
     }
 
     @Test
+    @Tag("slow")
     void H37_detectsBitFlipInCheckpointCurrentAndBodies() throws IOException {
         fill(120); // enough to seal some body segments
         model.checkpoint(false);

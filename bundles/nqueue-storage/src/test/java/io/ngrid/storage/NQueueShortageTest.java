@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -198,6 +199,7 @@ class NQueueShortageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FSYNC", "OS"})
+    @Tag("slow")
     void concurrentCallersLoseNothingToShortages(Durability durability) throws Exception {
         Collection<Integer> acknowledged = new ConcurrentLinkedQueue<>();
         Collection<Integer> polled = new ConcurrentLinkedQueue<>();

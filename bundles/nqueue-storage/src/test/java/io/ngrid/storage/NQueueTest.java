@@ -450,6 +450,7 @@ class NQueueTest {
 
     /** After a failed fsync another one writes nothing, so a seal would vouch for data that is not on disk. */
     @Test
+    @Tag("slow")
     void H42_recoveryRewritesDataCachedAfterFailedFsync() throws Exception {
         int failed = 0;
         int runsWithBacklog = 0;

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.ServiceLoader;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -104,6 +105,7 @@ class NodeStorageTest {
     /** Even with durability os, a node that belongs to a cluster has its formation entry [M1]. */
     @ParameterizedTest
     @EnumSource(Durability.class)
+    @Tag("slow")
     void formationIsAtomicAcrossCrashes(Durability durability) {
         StorageOptions options = StorageOptions.of(OPTIONS.node(), durability);
         for (int at = 0; at < 40; at++) {

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,11 +68,13 @@ class JavaUtilContractsTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicNode> map() {
         return contractOf(grid.map("plain"));
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicNode> mapService() {
         return contractOf(grid.mapService("service", "string"));
     }

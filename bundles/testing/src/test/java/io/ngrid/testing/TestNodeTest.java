@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class TestNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void dataSurvivesCheckpoints() {
         DistributedQueue<byte[]> queue = grid.queue("large", Codecs.bytes());
         for (int i = 0; i < 400; i++) { // more than the heap, and enough for several checkpoints

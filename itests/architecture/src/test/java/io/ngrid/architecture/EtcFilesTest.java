@@ -41,6 +41,7 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.util.PropertyUtil;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,7 @@ class EtcFilesTest {
     }
 
     @TestFactory
+    @Tag("slow")
     List<DynamicTest> shippedFilesMeanTheSameHoweverTheyAreSaved() throws IOException {
         Map<String, UnaryOperator<String>> ways = Map.of(
                 "byte order mark", text -> "\uFEFF" + text,

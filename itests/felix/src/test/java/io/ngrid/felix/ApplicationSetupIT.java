@@ -26,12 +26,14 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.wiring.BundleWiring;
 
 /** The first things that an application's author tries, and what an update leaves behind. */
+@Tag("slow")
 class ApplicationSetupIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
     private static final String MANAGEMENT = "(objectClass=io.ngrid.spi.admin.Management)";

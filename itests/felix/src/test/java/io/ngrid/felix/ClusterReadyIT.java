@@ -19,11 +19,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.ServiceReference;
 
 /** The container's node is node-1; the other nodes run in plain Java. */
+@Tag("slow")
 class ClusterReadyIT {
     private static final String READY = "(objectClass=io.ngrid.api.ClusterReady)";
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";

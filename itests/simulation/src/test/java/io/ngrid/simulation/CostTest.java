@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Regression limits for the cost of calls, in machine-independent counts. */
@@ -128,6 +129,7 @@ class CostTest {
 
     /** The third node batches some of its messages and fsyncs across calls [R4]. */
     @Test
+    @Tag("slow")
     void singleCallerHasMinimalCost() {
         Cost cost = offers(1);
         assertThat(cost.entries()).isLessThanOrEqualTo(OFFERS + 10);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,6 +70,7 @@ class ExactlyOnceTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesClusterPowerCutAtEveryPoint() {
         killAtEachPoint(cluster::nodes, Loss.ALL);
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster without traffic writes nothing [C3]. */
@@ -26,6 +27,7 @@ class IdleClusterTest {
      * blocked calls, heartbeats and status queries never cause a write.
      */
     @Test
+    @Tag("slow")
     void H39_sessionsHeartbeatsWaitingCallsAndViewsWriteNothing() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
         cluster.startAll();

@@ -10,6 +10,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One of three nodes loses power while the only other node with the latest writes is down. */
@@ -70,6 +71,7 @@ class PowerCutTest {
 
     /** In these seeds, only discounted calls had returned the version that a pending conditional remove used. */
     @Test
+    @Tag("slow")
     void survivingHistoryIsConsistent() {
         Options os = new Options(0, -1, 0, 1, Durability.OS, false, Components.real());
         for (long seed : new long[] {100715, 101114}) {

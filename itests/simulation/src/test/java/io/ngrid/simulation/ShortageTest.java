@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node survives a shortage, names its cause, and recovers without a restart [D3]. */
@@ -224,6 +225,7 @@ class ShortageTest {
     }
 
     @Test
+    @Tag("slow")
     void shortageAtAnyStepOnlyDelaysFormation() {
         boolean triggered = true;
         for (int nth = 1; triggered; nth++) {

@@ -58,6 +58,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void sameSeedGivesIdenticalTrace() {
         for (long seed : new long[] {3, 15, 18, 31}) { // the last seed includes snapshots
             List<String> first = new ArrayList<>();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -95,6 +96,7 @@ class SlowVoterTest {
     }
 
     @Test
+    @Tag("slow")
     void H18_skipsStalledVoterAndSendsOneSnapshotLater() {
         start(Duration.ofSeconds(1));
         offerFor(SimulatedCluster.SECOND);

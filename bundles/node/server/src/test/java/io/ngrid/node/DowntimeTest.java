@@ -119,6 +119,7 @@ class DowntimeTest {
     }
 
     @Test
+    @Tag("slow")
     void restoreAndForceRecoverKeepIdleUptimeAndCountNoDowntime() {
         Duration quiet = Duration.ofSeconds(3);
         try (RunningNode node = start("data", Duration.ZERO)) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class IdleQueuesTest {
     }
 
     @Test
+    @Tag("slow")
     void callsAndStatusesCostTheSameWithManyIdleQueuesAndMaps() {
         addIdle(10);
         allocatedPerRound(); // loads the classes

@@ -119,6 +119,7 @@ class LeadershipTransferTest {
 
     /** The maintenance scenario. {@code LeaderCloseTest} checks the length of the pause, in virtual time. */
     @Test
+    @Tag("slow")
     void manualTransfersAndShutdownUnderLoadFailNoCall() throws Exception {
         nodes.start();
         ExecutorService callers = Executors.newFixedThreadPool(2);

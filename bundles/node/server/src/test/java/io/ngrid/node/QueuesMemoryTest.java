@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +107,7 @@ class QueuesMemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void redriveReturnsTheNumberThatFitted() throws InterruptedException {
         try (NGridNode node = start("")) {
             addDeadLetters(node, 3_000);
@@ -118,6 +120,7 @@ class QueuesMemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void backupThatFitsASmallBudgetIsRestored(@TempDir Path elsewhere) throws InterruptedException {
         try (NGridNode node = start("512K")) {
             addDeadLetters(node, 2_000);

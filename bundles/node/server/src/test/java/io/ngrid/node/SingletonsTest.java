@@ -129,6 +129,7 @@ class SingletonsTest {
     }
 
     @Test
+    @Tag("slow")
     void anInstanceThatHasFailedLetsAHealthyOneGoFirst() throws Exception {
         try (TestCluster cluster = cluster(1)) {
             NGridNode node = cluster.node(1);
@@ -206,6 +207,7 @@ class SingletonsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void stopIsInterruptedAfterItsGracePeriod(Cause cause) throws Exception {
         try (TestCluster cluster = cluster(1)) {
             NGridNode node = cluster.node(1);

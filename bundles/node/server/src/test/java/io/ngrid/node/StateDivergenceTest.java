@@ -58,6 +58,7 @@ class StateDivergenceTest {
     }
 
     @Test
+    @Tag("slow")
     void H43_divergedFollowerStopsServingAndOthersContinue() throws IOException {
         try (TestCluster nodes = new TestCluster(directory, 3, starter::start).start()) {
             NGridNode leader = awaitLeader(nodes);

@@ -47,6 +47,7 @@ class DiskContractTest {
     }
 
     @Test
+    @Tag("slow")
     void disksAgreeWhenFull() throws Exception {
         String mount = "mount -t tmpfs -o size=" + SMALL_DISK + " tmpfs \"$0\"";
         assumeTrue(

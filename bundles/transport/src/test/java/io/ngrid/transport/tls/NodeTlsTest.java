@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +141,7 @@ class NodeTlsTest {
     }
 
     @Test
+    @Tag("slow")
     void matchesHostNames() throws IOException {
         X509Certificate elsewhere = certificate(Certificates.HOME, "elsewhere");
         assertThat(NameMatching.matchesHost(elsewhere, "192.0.2.1")).isTrue();

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TlsInitTest {
     @Test
+    @Tag("slow")
     void validityDoesNotDependOnTimeZoneOrLocale(@TempDir Path directory) throws Exception {
         Instant start = Instant.now();
         ProcessBuilder builder = new ProcessBuilder(

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -25,10 +24,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Joram's conformance tests for both JMS APIs, with NGrid's client libraries and with stock Qpid JMS. They run at the same time, and need a
- * cluster each, because their client IDs are fixed.
+ * Joram's conformance tests for both JMS APIs, with NGrid's client libraries and with stock Qpid JMS. Each run needs its own cluster, because the client IDs are fixed.
  */
-@Tag("slow")
 class JoramIT {
     private static final int TESTS = 196;
     private static final List<Run> RUNS = new ArrayList<>();
@@ -38,25 +35,31 @@ class JoramIT {
 
     private record Run(String name, Endpoints cluster, Map<String, Future<?>> results) {}
 
-    @BeforeAll
-    static void start() throws Exception {
-        for (ClientLibrary library : ClientLibrary.values()) {
-            RUNS.add(start(library, true));
-            RUNS.add(start(library, false));
-        }
-    }
-
     @AfterAll
     static void stop() {
         RUNS.forEach(run -> run.cluster.close());
     }
 
     @TestFactory
-    Stream<DynamicContainer> conforms() {
-        return RUNS.stream().map(run -> dynamicContainer(run.name, tests(run)));
+    Stream<DynamicContainer> conformsWithTheJakartaLibrary() throws Exception {
+        return tests(start(ClientLibrary.JAKARTA, true));
     }
 
-    private static Stream<DynamicTest> tests(Run run) {
+    /** They run at the same time, because they mostly wait. */
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicContainer> conformsWithTheOtherClients() throws Exception {
+        return tests(
+                start(ClientLibrary.JAKARTA, false),
+                start(ClientLibrary.JAVAX, true),
+                start(ClientLibrary.JAVAX, false));
+    }
+
+    private static Stream<DynamicContainer> tests(Run... runs) {
+        return Stream.of(runs).map(run -> dynamicContainer(run.name, results(run)));
+    }
+
+    private static Stream<DynamicTest> results(Run run) {
         assertThat(run.results).hasSize(TESTS);
         return Stream.concat(
                 run.results.entrySet().stream()
@@ -81,7 +84,9 @@ class JoramIT {
                 loader.loadClass(JoramSuite.class.getName()).getConstructor().newInstance();
         String name = library.api() + (usesLibrary ? "-ngrid" : "-stock");
         Endpoints cluster = new Endpoints(directory.resolve(name));
-        return new Run(name, cluster, suite.apply(cluster.addresses(), usesLibrary));
+        Run run = new Run(name, cluster, suite.apply(cluster.addresses(), usesLibrary));
+        RUNS.add(run);
+        return run;
     }
 
     /** Loads the class path again, with the given jars before it. */

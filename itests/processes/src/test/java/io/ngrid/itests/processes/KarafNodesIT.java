@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Three containers of the distribution, two of which run the example producer and consumer. All get SIGKILL simultaneously, with elements in
- * flight. {@link DemoIT} kills only the leader.
+ * flight. {@link HotUpgradeIT} does the same to workers and JMS clients.
  */
 @Tag("full")
 class KarafNodesIT {

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** [Q48] */
@@ -101,6 +102,7 @@ class KeptExpiredTest {
     }
 
     @Test
+    @Tag("slow")
     void expiryAddsNoDeadLetterBeyondTheLimit() {
         int batch = 10_000;
         for (long left = DeliveryExecution.MAX_KEPT_EXPIRED - 1; left > 0; left -= batch) {

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,6 +149,7 @@ class WorkerOutcomesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"FULL", "CHANGED", "LOCK_LOST", "never submitted", "new part", "FULL after DUPLICATE"})
+    @Tag("slow")
     void stepThatIsNotAppliedBacksOffUncounted(String variant) {
         AtomicPart full = out.offering("no room");
         AtomicPart changed = grid.map("totals").expecting("a", 7);

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +137,7 @@ class ElementReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void readAheadCatchesUpWithConcurrentConsumersInEachPass() {
         MemoryBodies onDisk = prioritized();
         onDisk.size = 1_024;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -119,6 +120,7 @@ class QueueMemoryTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void estimateFollowsTheRetainedHeapAcrossACheckpointAndRemovals(Kind kind)
             throws IOException, IllegalAccessException {
         QueueState queue = kind.build(ITEMS);

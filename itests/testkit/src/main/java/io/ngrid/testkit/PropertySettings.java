@@ -8,9 +8,12 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
  * Gives every jqwik property the seed in {@code ngrid.test.seed}, so that a build does not fail by chance. Without a value the
- * seeds are random. jqwik finds this class as a service.
+ * seeds are random. It also runs only the percentage {@code ngrid.test.tries} of its tries. jqwik finds this class as a service.
  */
-public final class FixedSeed implements AroundPropertyHook {
+public final class PropertySettings implements AroundPropertyHook {
+    private static final int DEFAULT_TRIES = 1000;
+    private static final int MIN_TRIES = 20;
+
     @Override
     public PropagationMode propagateTo() {
         return PropagationMode.ALL_DESCENDANTS;
@@ -22,6 +25,9 @@ public final class FixedSeed implements AroundPropertyHook {
         if (!seed.isEmpty()) {
             context.attributes().setSeed(seed);
         }
+        int tries = context.attributes().tries().orElse(DEFAULT_TRIES);
+        long share = (long) tries * Integer.getInteger("ngrid.test.tries", 100) / 100;
+        context.attributes().setTries((int) Math.max(share, Math.min(tries, MIN_TRIES)));
         return property.execute();
     }
 }
