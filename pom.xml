@@ -103,7 +103,7 @@
     <argLine/>
 
     <ngrid.compiler.nullaway>ERROR</ngrid.compiler.nullaway>
-    <!-- Error Prone's warnings fail no build, and take much of its time. The profile ci shows them. -->
+    <!-- Error Prone's warnings fail no build, and take much of its time. The profile full shows them. -->
     <ngrid.compiler.warnings>-XepDisableAllWarnings</ngrid.compiler.warnings>
   </properties>
 
@@ -665,12 +665,11 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the slow tests and Error Prone's warnings. .ci/run uses it. -->
+      <!-- Adds the slow tests. .ci/run uses it. -->
       <id>ci</id>
       <properties>
         <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
         <ngrid.test.tries>100</ngrid.test.tries>
-        <ngrid.compiler.warnings>-XepDisableWarningsInGeneratedCode</ngrid.compiler.warnings>
       </properties>
     </profile>
     <profile>
@@ -681,6 +680,7 @@
         <ngrid.test.tries>100</ngrid.test.tries>
         <ngrid.test.seed/>
         <ngrid.test.timeout>60m</ngrid.test.timeout>
+        <ngrid.compiler.warnings>-XepDisableWarningsInGeneratedCode</ngrid.compiler.warnings>
       </properties>
     </profile>
     <profile>

@@ -46,7 +46,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only orders the build: TutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
+    <!-- Only orders the build: ManualTutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
     <dependency>
       <groupId>com.example</groupId>
       <artifactId>billing</artifactId>
@@ -374,6 +374,17 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <executions>
+              <execution>
+                <!-- The other tests run plain nodes on the JDK of the build, so these two run only on the second. -->
+                <id>default</id>
+                <configuration>
+                  <excludes>
+                    <exclude>**/PlainNodesIT.java</exclude>
+                    <exclude>**/TlsIT.java</exclude>
+                    <exclude>**/*$*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
               <execution>
                 <id>second-jdk</id>
                 <!-- Early, while other modules still run: these two classes would leave a processor idle at the end. -->

@@ -315,7 +315,8 @@ class CallbackMisbehaviourTest {
             Stream.of(type.getConstructors())
                     .forEach(constructor -> found.addAll(List.of(constructor.getParameterTypes())));
             for (Method method : type.getMethods()) {
-                if (type == NodeView.class && method.getName().matches("completeConsumers|reportPolicies")) {
+                if (type == NodeView.class
+                        && method.getName().matches("answerPeers|completeConsumers|reportPolicies")) {
                     continue; // only the management bundle calls them
                 }
                 found.addAll(List.of(method.getParameterTypes()));

@@ -32,7 +32,9 @@ class DemoIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) // keeps the nodes' logs after a failure
     Path directory;
 
+    /** {@link #keepsTheClusterRunningUntilInterrupted} checks the same result, but not the exit status. */
     @Test
+    @Tag("full")
     void deliversExactlyOnceInOrderWhenLeaderIsKilled() throws IOException, InterruptedException {
         List<String> output = run(0, "--messages", "1000");
         Matcher last = PASS.matcher(output.get(output.size() - 1));
@@ -56,7 +58,7 @@ class DemoIT {
     /** Also the test of the metrics with a real Prometheus, because it needs a cluster with traffic. */
     @Test
     void keepsTheClusterRunningUntilInterrupted() throws IOException, InterruptedException {
-        Process demo = start("--keep", "--messages", "100");
+        Process demo = start("--keep", "--messages", "1000");
         try {
             await().atMost(Duration.ofMinutes(9))
                     .until(() -> !demo.isAlive() || output().stream().anyMatch(line -> line.contains("press Ctrl-C")));

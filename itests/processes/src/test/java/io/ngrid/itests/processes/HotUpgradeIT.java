@@ -108,18 +108,6 @@ class HotUpgradeIT {
 
     @Test
     @Order(2)
-    void survivesTheKillOfTheLeader() throws IOException {
-        ShopContainer killed = CLUSTER.leader();
-        killed.karaf().kill();
-        nodes.stream().filter(node -> node != killed).forEach(ShopContainer::awaitWork);
-        jms.awaitProgress();
-        killed.karaf().start();
-        KarafNodes.awaitBoot(killed.karaf());
-        killed.awaitWork();
-    }
-
-    @Test
-    @Order(3)
     @Tag("slow")
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // nine installations may exceed the default on a busy machine
     void installsAReleaseWithTheSameApiAndReturnsWithoutRestartingApplications() throws Exception {
@@ -144,10 +132,23 @@ class HotUpgradeIT {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     @Tag("slow")
     void scriptsUseTheInstalledVersion() throws IOException {
         CLUSTER.checkScripts();
+    }
+
+    /** No later test uses JMX, because a stock Karaf starts its JMX server twice at a restart, and may then find its ports in use. */
+    @Test
+    @Order(4)
+    void survivesTheKillOfTheLeader() throws IOException {
+        ShopContainer killed = CLUSTER.leader();
+        killed.karaf().kill();
+        nodes.stream().filter(node -> node != killed).forEach(ShopContainer::awaitWork);
+        jms.awaitProgress();
+        killed.karaf().start();
+        KarafNodes.awaitBoot(killed.karaf());
+        killed.awaitWork();
     }
 
     @Test

@@ -31,6 +31,13 @@ class Level5IT extends ReleasedDataCases {
         assertTimers(replay.last());
     }
 
+    @Test
+    @Tag("full")
+    @Override
+    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
+        super.releaseOpensTheDirectoryAgainUntilTheLevelRises();
+    }
+
     /** An export of this release has no delivery state, so every element arrives ready. */
     @Test
     void exportImports() throws IOException {

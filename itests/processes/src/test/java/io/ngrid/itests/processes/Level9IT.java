@@ -30,12 +30,11 @@ class Level9IT extends ReleasedDataCases {
         assertTimers(replay.last());
     }
 
-    /** The default build checks the same data after a checkpoint at this level, and after the level has risen. */
     @Test
     @Tag("full")
     @Override
-    void directoryKeepsAllDataAtItsLevel() throws IOException {
-        super.directoryKeepsAllDataAtItsLevel();
+    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
+        super.releaseOpensTheDirectoryAgainUntilTheLevelRises();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.demo.NodeProbe;
 import io.ngrid.itests.processes.shop.Billing;
 import io.ngrid.itests.processes.shop.Journal;
 import io.ngrid.itests.processes.shop.Producer;
@@ -189,12 +188,13 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
             Files.createFile(node.file(Producer.STOP_FILE));
         }
         ShopContainer node = nodes.get(0);
-        try (NodeProbe probe = new NodeProbe(node.karaf())) {
-            Map<String, Object> empty = Map.of("Ready", 0L, "InFlight", 0L, "Delayed", 0L, "DeadLetters", 0L);
-            for (String queue : List.of("orders", "parcels")) {
-                eventually().until(() -> probe.queue(queue, empty.keySet().toArray(String[]::new)), empty::equals);
-            }
-        }
+        eventually()
+                .untilAsserted(() -> assertThat(node.table("ngrid:queue-list --no-format"))
+                        .filteredOn(row -> Set.of("orders", "parcels").contains(row.get(0)))
+                        .flatMap(row -> List.of(row.get(2), row.get(8), row.get(9), row.get(10)))
+                        .as("ready, in flight, delayed and dead")
+                        .hasSize(8)
+                        .containsOnly("0"));
         // An offer that was in flight may still arrive.
         eventually().untilAsserted(() -> {
             Set<String> offered = Set.copyOf(journals(Journal.OFFERED));

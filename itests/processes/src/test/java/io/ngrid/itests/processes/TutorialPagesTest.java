@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The checks of the tutorials that need no process. {@link TutorialsIT} runs their commands. */
+/** The checks of the tutorials that need no process. {@link ManualTutorialsIT} runs their commands. */
 class TutorialPagesTest {
     @ParameterizedTest
     @MethodSource("io.ngrid.itests.processes.TutorialBlock#pages")

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows each tutorial as its reader does. {@link TutorialBlock} describes the format of the pages. */
 @Tag("slow")
-class TutorialsIT {
+class ManualTutorialsIT {
     @ParameterizedTest
     @MethodSource("io.ngrid.itests.processes.TutorialBlock#pages")
     void commandsPrintWhatThePageShows(Path page, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path files)
