@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class AsyncPollTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cancel", "complete", "completeAsync", "orTimeout"})
+    @Tag("slow")
     void everyElementIsDeliveredQueuedOrDeadLettered(String completion, @TempDir Path directory) {
         try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
             DistributedQueue<String> queue = grid.queueService("jobs");

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class RolesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
+    @Tag("slow")
     void hasItsEffectsOnlyForRolesThatMayHaveThem(String call, Set<Effect> effects) throws Exception {
         assertThat(run(List.of(), call)).as("without a role").isEqualTo(Outcome.FORBIDDEN);
         assertThat(node.effects()).as("without a role").isEmpty();

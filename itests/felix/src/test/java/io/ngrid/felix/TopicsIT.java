@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
@@ -70,6 +71,7 @@ class TopicsIT {
     }
 
     @Test
+    @Tag("slow")
     void listenersGetEveryPublicationOrAreNotified() throws Exception {
         Path durable = Files.createFile(directory.resolve("durable"));
         Path temporary = Files.createFile(directory.resolve("temporary"));

@@ -10,11 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordGeneratorTest {
     /** A type that the generator cannot build would never be fuzzed. */
     @Test
+    @Tag("slow")
     void generatesEveryMessageRequestAndAction() {
         RecordGenerator values = new RecordGenerator(new SplittableRandom(1), Request.Batch.class);
         for (Class<?> type : List.of(Message.class, Request.class, Action.class)) {

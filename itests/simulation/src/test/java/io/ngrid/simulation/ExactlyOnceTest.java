@@ -65,6 +65,7 @@ class ExactlyOnceTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesLeaderCrashAtEveryPoint() {
         killAtEachPoint(() -> List.of(cluster.awaitLeader()), Loss.NONE);
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ class LeaderCloseTest {
     private final List<CompletableFuture<GridClient.WriteResult>> offers = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void successorServesWithin200MillisWithoutFailedCalls() {
         long longest = 0;
         for (long seed = 1; seed <= 5; seed++) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +21,7 @@ class ResponseLatencyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3}) // in some runs the leader picks the other follower
+    @Tag("slow")
     void noCallWaitsForLeadersFallbackResponse(long seed) {
         SimulatedCluster cluster =
                 new SimulatedCluster(3, 0, seed, Duration.ofSeconds(1), 32 << 20, Components.real(), null);

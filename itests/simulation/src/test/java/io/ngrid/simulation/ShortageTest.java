@@ -202,6 +202,7 @@ class ShortageTest {
     }
 
     @Test
+    @Tag("slow")
     void clusterContinuesWithoutSuspendedLeader() {
         SimulatedNode leader = start(3);
         suspend(leader);
@@ -245,6 +246,7 @@ class ShortageTest {
      * [D2].
      */
     @Test
+    @Tag("slow")
     void shortageAtAnyStepOnlyDelaysRecovery() {
         SimulatedNode node = start(1);
         byte[] severalBlocks = new byte[200_000];
@@ -265,6 +267,7 @@ class ShortageTest {
 
     /** The shortage persists, so the cleanup of the partial checkpoint fails too. */
     @Test
+    @Tag("slow")
     void shortageAtAnyCheckpointStepLosesNoElement() {
         SimulatedNode node = start(1);
         boolean triggered = true;

@@ -13,6 +13,7 @@ import io.ngrid.spi.view.QueueResources;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class SmallDiskTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {4 * SEGMENT / 8 * 7, 300_000_000L / 8, 6 * SEGMENT})
+    @Tag("slow")
     void drainedQueueAcceptsOffersAgain(long size) {
         node.machine().segmentBytes = SEGMENT;
         node.disk().capacity(size);

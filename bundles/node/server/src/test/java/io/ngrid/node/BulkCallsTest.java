@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ class BulkCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void laterReceivesAlsoReachTheSizeLimit() throws InterruptedException {
         DistributedQueue<byte[]> queue = node.queue("uneven", Codecs.bytes());
         for (int i = 0; i < 22; i++) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class ExactlyOnceTest {
     }
 
     @Test
+    @Tag("slow")
     void billsEachOrderOnceWhenLeaderStops() throws Exception {
         NGridNode leader = leader();
         NGridNode customer = follower();

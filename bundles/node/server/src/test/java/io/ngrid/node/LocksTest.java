@@ -136,6 +136,7 @@ class LocksTest {
     }
 
     @Test
+    @Tag("slow")
     void aBrokenLockIsLostButStaysHeldUntilItsHolderClosesIt() throws Exception {
         TestCluster cluster = cluster(3);
         NodeView operator = (NodeView) cluster.node(2);
@@ -252,6 +253,7 @@ class LocksTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatClosesUnderAHolderLeavesItsLockToExpire() throws Exception {
         TestCluster cluster = cluster(3);
         HeldLock held = cluster.node(1).lock("a", LONG).acquire();
@@ -395,6 +397,7 @@ class LocksTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailedReleaseIsRepeated() throws Exception {
         NGridNode node = cluster(1).node(1);
         AtomicBoolean fail = new AtomicBoolean();
@@ -457,6 +460,7 @@ class LocksTest {
     }
 
     @Test
+    @Tag("slow")
     void renewsWhileAnotherLossCallbackBlocksAndAWaiterWritesNothing() throws Exception {
         NGridNode node = cluster(1).node(1);
         List<Action> sent = new CopyOnWriteArrayList<>();

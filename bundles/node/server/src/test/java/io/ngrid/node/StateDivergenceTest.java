@@ -146,6 +146,7 @@ class StateDivergenceTest {
 
     /** The reopened group replays the log correctly, and never learns that its predecessor was divided. */
     @Test
+    @Tag("slow")
     void servesLocalReadsAgainWhenReopeningEndsDivision() throws IOException {
         try (TestCluster nodes = twoNodesWithShortCalls()) {
             NGridNode faulty = divide(nodes);

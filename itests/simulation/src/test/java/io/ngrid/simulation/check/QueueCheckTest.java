@@ -13,6 +13,7 @@ import io.ngrid.simulation.check.Call.Values;
 import io.ngrid.simulation.check.Finding.Kind;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class QueueCheckTest {
@@ -436,6 +437,7 @@ class QueueCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void decidesLongHistoriesOfManyClients() {
         for (int capacity : new int[] {3, 20, 1_000_000}) {
             for (long seed = 0; seed < 5; seed++) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void aDirectoryIsExportedAndRestored() throws Exception {
         Result exported = run(ExportCommand.class, "--queue", "q", data);
         assertThat(exported.exit()).as(exported.output()).isZero();

@@ -11,7 +11,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Acknowledges each order, offers its invoice and increments a counter, in one step. */
-@Component(property = {"ngrid.queue=orders", "ngrid.lease=1m"})
+@Component(property = {"ngrid.queue=orders", "ngrid.lease=30s"})
 public final class Billing implements DeliveryListener<Order> {
     public static final String COUNTER = "invoices";
 

@@ -5,7 +5,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
 /** A worker with an effect outside NGrid, which is repeated if the acknowledgement is lost. */
-@Component(property = {"ngrid.queue=parcels", "ngrid.lease=1m"})
+@Component(property = {"ngrid.queue=parcels", "ngrid.lease=30s"})
 public final class Shipping implements QueueListener<Parcel> {
     @Activate
     void activate() {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +106,7 @@ class JsonTest {
 
     /** A mutated text is either rejected or parsed into an object that round-trips. */
     @Test
+    @Tag("slow")
     void throwsOnlyIllegalArgumentForMutatedInput() {
         int rejected = 0;
         for (int i = 0; i < 50_000; i++) {
