@@ -132,14 +132,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- The longest modules wait for this one, and its slow tests wait for timeouts and leases. -->
-      <id>ci</id>
-      <properties>
-        <forkCount>4</forkCount>
-      </properties>
-    </profile>
-  </profiles>
 </project>
