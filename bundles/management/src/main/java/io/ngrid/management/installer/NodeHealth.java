@@ -62,10 +62,11 @@ final class NodeHealth {
             }
         }
         ObjectName node = node();
+        Map<String, String> gateways = gateways();
         plan.with(READY, node != null && (Boolean) server.getAttribute(node, "Ready"))
                 .withAll(BUNDLES, active)
-                .withAll(GATEWAYS, gateways().keySet())
-                .withAll(IMPAIRED, problems(gateways()).keySet())
+                .withAll(GATEWAYS, gateways.keySet())
+                .withAll(IMPAIRED, problems(gateways).keySet())
                 .withAll(REFUSED, refused().keySet());
     }
 
