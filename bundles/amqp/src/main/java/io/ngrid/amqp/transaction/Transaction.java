@@ -69,7 +69,7 @@ public final class Transaction {
      */
     public void add(Work next, @Nullable HeldMessage message) {
         if (failure != null) {
-            if (message == null && work.size() < NGridNode.MAX_PARTS) {
+            if (message == null) {
                 work.add(next);
             } else {
                 var unused = next.rolledBack(Work.Cause.OBSTACLE);

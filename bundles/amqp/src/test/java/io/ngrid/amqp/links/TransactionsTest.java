@@ -89,6 +89,28 @@ class TransactionsTest extends LinksFixture {
     }
 
     @Test
+    @Tag("slow")
+    void aClientThatReceivesFarBeyondTheLimitReachesItsCommit() throws Exception {
+        DistributedQueue<String> queue = queue();
+        int size = 10_100;
+        queue.addAll(numbers(0, size));
+        Session session = transacted();
+        MessageConsumer consumer = consumer(session);
+
+        // The message that exceeds the limit returns those before it, so they arrive twice.
+        receive(consumer, size + 10_001);
+        assertThat(consumer.receiveNoWait()).isNull();
+        assertThatThrownBy(session::commit).hasMessageContaining("more than 10000");
+
+        List<String> received = new ArrayList<>(receive(consumer, size / 2));
+        session.commit();
+        received.addAll(receive(consumer, size / 2));
+        session.commit();
+        assertThat(received).isEqualTo(numbers(0, size));
+        assertGone(queue);
+    }
+
+    @Test
     void aTransactionBeyondEightMebibytesRollsBack() throws Exception {
         DistributedQueue<String> queue = queue();
         Session session = transacted();
