@@ -51,6 +51,8 @@ final class History {
 
     /** How a physical connection has ended. */
     enum End {
+        /** The client has ended it before its first link, as it does when an attempt to connect times out. */
+        ABANDONED,
         CLOSED,
         CUT,
         CRASH,
@@ -65,8 +67,7 @@ final class History {
         volatile @Nullable End end;
         volatile long endedAt;
 
-        /** Whether its client has attached a link. Otherwise, it may have been an attempt to connect that timed out. */
-        volatile boolean isEstablished;
+        volatile boolean hasAttached;
 
         Wire(String name) {
             this.name = name;

@@ -170,7 +170,8 @@ final class Proxy implements AutoCloseable {
             } catch (IOException e) {
                 synchronized (Proxy.this) {
                     if (toServer || !isFrozen) {
-                        cut(unplanned(), "by the " + (toServer ? "client" : "server"));
+                        boolean isAttempt = toServer && !wire.hasAttached && !isStruck;
+                        cut(isAttempt ? End.ABANDONED : unplanned(), "by the " + (toServer ? "client" : "server"));
                     }
                 }
             }

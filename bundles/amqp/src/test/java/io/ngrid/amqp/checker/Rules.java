@@ -257,7 +257,7 @@ final class Rules {
 
     private void checkReconnections() {
         long unprovoked = history.wires.stream()
-                .filter(wire -> wire.isEstablished && wire.end == End.UNPROVOKED)
+                .filter(wire -> wire.end == End.UNPROVOKED)
                 .count();
         long repairs = client.has(Difference.REPAIR) && mode == Mode.TRANSACTED ? lostConnections() - unprovoked : 0;
         // A server ends a connection if a change of the leader leaves it in doubt about a send.

@@ -56,7 +56,7 @@ final class Tap {
     }
 
     void toServer(Frame frame) {
-        wire.isEstablished |= frame.body instanceof Attach;
+        wire.hasAttached |= frame.body instanceof Attach;
         if (frame.body instanceof Transfer) {
             Label.find(frame.text())
                     .ifPresent(label ->
