@@ -131,10 +131,13 @@ final class Incarnation {
         }
     }
 
-    /** The AMQP server resumes its temporary queues on its own threads, and an earlier advance would let them expire. */
+    /**
+     * The AMQP server resumes its temporary queues on its own threads, and an earlier advance would let them expire. A queue that has no owner
+     * after a whole lease would have expired in production too.
+     */
     void awaitOwnersOfTemporaries() {
         long start = System.nanoTime();
-        while (hasUnownedTemporary(sync()) && System.nanoTime() - start < TemporaryQueue.LEASE.toNanos()) {
+        while (hasUnownedTemporary(state()) && System.nanoTime() - start < TemporaryQueue.LEASE.toNanos()) {
             LockSupport.parkNanos(ListenerRun.CHECK_NANOS);
         }
     }
