@@ -4,6 +4,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.gateway.VirtualTopics;
 import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.view.ConsumerReport;
@@ -88,7 +89,7 @@ final class ConventionFindings {
                         Subject.QUEUE,
                         queue.name(),
                         "Queue " + queue.displayName() + " is named like a consumer of the virtual topic "
-                                + Findings.displayName(topic) + ", but gets none of its messages.",
+                                + TopicSummary.displayName(topic) + ", but gets none of its messages.",
                         "Subscribe it with ngrid:queue-set --topic " + topic + " " + queue.name()
                                 + ". Its consumers then need the permission consume on the topic too."));
     }

@@ -1,6 +1,5 @@
 package io.ngrid.management.service;
 
-import io.ngrid.api.Printable;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
@@ -8,7 +7,7 @@ import io.ngrid.spi.admin.Finding.Subject;
 import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
-import io.ngrid.spi.settings.Escapes;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeReport;
@@ -109,11 +108,6 @@ final class Findings {
         return List.copyOf(found);
     }
 
-    /** A summary names a queue or topic as applications do. Commands and programs need the stored name. */
-    static String displayName(String topic) {
-        return Printable.of(Escapes.toAddress(topic));
-    }
-
     private static int rank(String code) {
         int rank = URGENT.indexOf(code);
         return rank >= 0 ? rank : URGENT.size() + 1 + LAST.indexOf(code);
@@ -182,7 +176,7 @@ final class Findings {
                         Subject.QUEUE,
                         queue.name(),
                         "Subscription " + queue.displayName() + " is full with " + Units.count(queue.size(), "element")
-                                + ", so topic " + displayName(queue.topic())
+                                + ", so topic " + TopicSummary.displayName(queue.topic())
                                 + " refuses the publications that match it, for all subscriptions.",
                         "Consume, purge or delete it, or raise its "
                                 + (queue.size() == queue.capacity() ? "capacity" : "capacity.bytes")
@@ -191,7 +185,7 @@ final class Findings {
                 found.add(warning(
                         "no-topic",
                         queue,
-                        "subscribes to topic " + displayName(queue.topic()) + ", which does not exist.",
+                        "subscribes to topic " + TopicSummary.displayName(queue.topic()) + ", which does not exist.",
                         "Create the topic or start its publisher, or correct the queue's setting topic."));
             }
         }
@@ -225,7 +219,7 @@ final class Findings {
     }
 
     private static void queue(QueueSummary queue, boolean reportedFull, List<Finding> found) {
-        String topic = displayName(queue.topic());
+        String topic = TopicSummary.displayName(queue.topic());
         if (queue.paused()) {
             found.add(warning(
                     "paused",

@@ -5,6 +5,7 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.QueueResources.Resource;
 import io.ngrid.spi.view.QueueResources.Usage;
@@ -53,7 +54,7 @@ final class ResourceFindings {
                 .filter(queue ->
                         queue.name().equals(usage.queue()) && !queue.topic().isEmpty())
                 .map(queue ->
-                        "its offers and the matching publications of topic " + Findings.displayName(queue.topic()))
+                        "its offers and the matching publications of topic " + TopicSummary.displayName(queue.topic()))
                 .findAny()
                 .orElse("its offers");
     }
@@ -87,7 +88,7 @@ final class ResourceFindings {
 
     private static String subject(Usage usage, List<QueueSummary> queues) {
         if (usage.topic()) {
-            return "Topic " + Findings.displayName(usage.queue());
+            return "Topic " + TopicSummary.displayName(usage.queue());
         }
         return "Queue "
                 + queues.stream()

@@ -3,6 +3,7 @@ package io.ngrid.management.service;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeStatus.Blocker;
@@ -186,7 +187,7 @@ final class StuckQueues {
                         + (topic == null || topic.isEmpty()
                                 ? ""
                                 : " Until then, it keeps every matching publication of topic "
-                                        + Findings.displayName(topic) + ".")
+                                        + TopicSummary.displayName(topic) + ".")
                         + (topic != null
                                         && CLIENT_SUBSCRIPTION
                                                 .matcher(queue.name())

@@ -39,7 +39,12 @@ public record TopicSummary(
 
     /** What applications call it, as printable text. As a getter, it is also a member of the JSON form. */
     public String getDisplayName() {
-        return Printable.of(Escapes.toAddress(name));
+        return displayName(name);
+    }
+
+    /** Returns what applications call a topic. Commands and programs need the stored name. */
+    public static String displayName(String topic) {
+        return Printable.of(Escapes.toAddress(topic));
     }
 
     /** The number of temporary subscriptions. */
