@@ -14,6 +14,11 @@
   <name>NGrid :: Node :: Client</name>
   <description>The handles of the API, and the proxy that sends their calls to the leader</description>
 
+  <properties>
+    <!-- The node waits for this module, and its tests wait for timeouts. -->
+    <forkCount>4</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>
