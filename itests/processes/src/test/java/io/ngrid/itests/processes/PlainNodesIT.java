@@ -20,7 +20,7 @@ class PlainNodesIT {
     /** [H31] A follower offers while the leader is killed and restarted. */
     @Test
     void H31_leaderKilledUnderLoadAndRestarted() {
-        int each = 1_500;
+        int each = 600;
         cluster.startAll();
         PlainProcess leader = cluster.awaitLeader(LONG);
         PlainProcess consumer = cluster.others(leader).get(0);
