@@ -17,6 +17,7 @@
   <properties>
     <!-- Pax Exam runs on JUnit 4, which has no tags. It picks its own ports, so its containers run one at a time. -->
     <ngrid.test.excludedTags/>
+    <ngrid.test.slowClass>**/StockKarafIT.java</ngrid.test.slowClass>
     <forkCount>1</forkCount>
   </properties>
 
@@ -244,6 +245,10 @@
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${ngrid.test.slowClass}</exclude>
+          </excludes>
           <systemPropertyVariables>
             <slf4j.provider>org.slf4j.simple.SimpleServiceProvider</slf4j.provider>
             <karaf.version>${karaf.version}</karaf.version>
@@ -257,4 +262,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <ngrid.test.slowClass>none</ngrid.test.slowClass>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <ngrid.test.slowClass>none</ngrid.test.slowClass>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -15,11 +15,9 @@
   <description>Deterministic simulation of whole clusters</description>
 
   <properties>
-    <!--
-      Simulated runs are long enough for the optimizing compiler, but compiling them is a large part of the time. So it inlines less, and
-      one JVM runs all tests. SimulationTest uses every processor by itself.
-    -->
-    <ngrid.test.jvmOptions>-Xms768m -Xmx768m -XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</ngrid.test.jvmOptions>
+    <!-- One JVM runs all tests, so that their code is compiled once. SimulationTest uses every processor by itself. -->
+    <ngrid.test.compiler>-XX:TieredStopAtLevel=1</ngrid.test.compiler>
+    <ngrid.test.jvmOptions>-Xms768m -Xmx768m -XX:+UseSerialGC ${ngrid.test.compiler}</ngrid.test.jvmOptions>
     <forkCount>1</forkCount>
   </properties>
 
@@ -123,4 +121,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The slow tests run long enough for the optimizing compiler. It inlines less, because compiling is a large part of their time. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <ngrid.test.compiler>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</ngrid.test.compiler>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <ngrid.test.compiler>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</ngrid.test.compiler>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,6 +254,7 @@ class MetricsServletTest {
     }
 
     @Test
+    @Tag("slow")
     void queueThatUsesMostOfTheMemoryIsNamed() throws Exception {
         NGridNode node = watch(
                 cluster(1).start(1, config -> config.durability(Durability.OS).option("queues.memory.max", "64K")));

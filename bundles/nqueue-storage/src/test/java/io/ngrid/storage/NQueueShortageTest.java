@@ -236,6 +236,7 @@ class NQueueShortageTest {
     }
 
     @Test
+    @Tag("slow")
     void compactionSurvivesShortageAtAnyOperation() {
         boolean faultInjected = true;
         for (int nth = 1; faultInjected; nth++) {

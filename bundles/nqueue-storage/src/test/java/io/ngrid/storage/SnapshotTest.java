@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** [C1] Installing a peer's snapshot is atomic: after any crash the node has either the old state or the new one. */
@@ -243,6 +244,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag("slow")
     void H42_installIsAtomicAcrossFaultInAnyOperation() throws IOException {
         MemoryDisk before = laggingDisk();
         fill(300);

@@ -29,6 +29,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -378,6 +379,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
+    @Tag("slow")
     void deferredCallsAreBounded() throws Exception {
         for (int i = 0; i < CurrentNode.MAX_DEFERRED; i++) {
             queue.offerAsync("a");

@@ -113,6 +113,7 @@ class CostTest {
     }
 
     @Test
+    @Tag("slow") // its limit of bytes assumes the escape analysis of C2, which only the slow tests use
     void busyCallersShareEntriesMessagesAndFsyncs() {
         BusyCallers callers = new BusyCallers();
         Cost before = now();

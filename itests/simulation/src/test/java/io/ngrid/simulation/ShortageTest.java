@@ -131,6 +131,7 @@ class ShortageTest {
     }
 
     @Test
+    @Tag("slow")
     void keepsReserveWhenLogLacksDescriptors() {
         SimulatedNode node = start(1);
         offerAndCheckpoint(node, 1);

@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulationTest {
     @Test
     void firstSeedsPass() throws InterruptedException {
-        assertThat(Simulate.run("--seeds", "1-20")).isTrue();
+        assertThat(Simulate.run("--seeds", "1-10")).isTrue();
     }
 
     @Test
     @Tag("slow")
     void furtherSeedsPass() throws InterruptedException {
-        assertThat(Simulate.run("--seeds", "21-60")).isTrue();
+        assertThat(Simulate.run("--seeds", "11-60")).isTrue();
     }
 
     @Test

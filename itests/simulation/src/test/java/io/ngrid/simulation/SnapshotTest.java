@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -277,6 +278,7 @@ class SnapshotTest {
 
     /** The degraded node never responds to the next leader, which therefore does not know its position. */
     @Test
+    @Tag("slow")
     void H38_degradedFormerLeaderDoesNotPinLog() {
         long segment = 1 << 20;
         int maxSegments = 16;
@@ -376,6 +378,7 @@ class SnapshotTest {
 
     /** [C1] The log is not retained for an absent voter, so its size stays bounded. */
     @Test
+    @Tag("slow")
     void H38_H40_compactsLogWithoutWaitingForAbsentVoter() {
         SimulatedCluster cluster = cluster(30);
         cluster.startAll();

@@ -256,6 +256,7 @@ class ConsumingTest extends LinksFixture {
     }
 
     @Test
+    @Tag("slow")
     void aClientThatAcknowledgesLateGetsMoreOfAGroup() throws Exception {
         DistributedQueue<String> queue = queue();
         offerToGroup(queue, "g", numbers(0, 5));

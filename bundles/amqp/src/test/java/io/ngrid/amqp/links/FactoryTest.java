@@ -308,6 +308,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
+    @Tag("slow")
     void aSubscriberPerMessageMayCloseBeforeItsCommit() throws Exception {
         Session session = open(Session.SESSION_TRANSACTED);
         Topic topic = session.createTopic(name);
@@ -397,6 +398,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
+    @Tag("slow")
     void withoutAServerAReceiveKeepsItsTimeoutAndACloseEndsAWaitingSend() throws Exception {
         Cutter network = new Cutter(cluster.server(1).port());
         Connection connection = cluster.ngrid(network.uri() + "?failover.maxReconnectDelay=10");

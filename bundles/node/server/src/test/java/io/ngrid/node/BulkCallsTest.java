@@ -91,6 +91,7 @@ class BulkCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void receiveEndsAtItsSizeLimitAndLeavesTheRestInOrder() throws InterruptedException {
         DistributedQueue<byte[]> queue = node.queue("large", Codecs.bytes());
         for (int i = 0; i < 40; i++) {

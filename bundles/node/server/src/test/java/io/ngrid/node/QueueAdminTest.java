@@ -45,6 +45,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class QueueAdminTest {
     }
 
     @Test
+    @Tag("slow")
     void listingContinuesPastTheScanLimit() throws IOException, InterruptedException {
         List<String> lines = new ArrayList<>(List.of("{\"queue\":\"sparse\",\"codec\":\"string\"}"));
         lines.addAll(Collections.nCopies(50_001, "{\"queue\":\"sparse\",\"element\":\"\",\"delay\":\"PT1H\"}"));

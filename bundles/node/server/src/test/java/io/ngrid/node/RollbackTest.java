@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class RollbackTest {
     }
 
     @Test
+    @Tag("slow")
     void cloneOfRunningNodeIsNotAdmitted() throws IOException {
         nodes.start();
         queue(nodes.node(3)).offer("a");

@@ -40,6 +40,7 @@ class NodeTlsTest {
     }
 
     @Test
+    @Tag("slow")
     void reloadsOnlyConsistentFiles() throws IOException {
         Tls settings = Certificates.copy(Certificates.HOME.resolve("node-1"), files);
         NodeTls tls = open(settings);

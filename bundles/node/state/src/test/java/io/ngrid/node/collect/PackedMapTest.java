@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +100,7 @@ class PackedMapTest {
 
     /** The map grows to several times the recent entries and shrinks again, at its ends and in between. */
     @Property(tries = 6, shrinking = ShrinkingMode.OFF)
+    @Tag("slow")
     void agreesWithTreeMap(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         int steps = 12 * PackedMap.MAX_RECENT;

@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -236,6 +237,7 @@ class BlockedElementsTest {
     }
 
     @Property(tries = 40)
+    @Tag("slow")
     void randomHistoriesFollowTheRules(@ForAll long seed) throws IOException {
         new BlockedElementsTest().run(new Random(seed));
     }

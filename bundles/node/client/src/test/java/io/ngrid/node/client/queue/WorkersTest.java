@@ -187,6 +187,7 @@ class WorkersTest {
     }
 
     @Test
+    @Tag("slow")
     void replacesHungThreadsUpToLimitThenSuspendsUntilTheyReturn() {
         int limit = ConsumerSettings.MAX_HUNG_THREADS;
         queue.offerAll(Collections.nCopies(limit, "hangs"));

@@ -46,6 +46,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,6 +77,7 @@ class ActionLimitsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("slow")
     void actionIsRejectedByExactlyItsLimits(Row row) {
         for (Sent sent : Sent.values()) {
             assertThat(new Cluster().rejects(row.action(), sent))
