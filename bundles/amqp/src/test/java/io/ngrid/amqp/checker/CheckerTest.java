@@ -1,5 +1,6 @@
 package io.ngrid.amqp.checker;
 
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,15 @@ class CheckerTest extends ClusterFixture {
         String client = System.getProperty("ngrid.checker.client", "ngrid");
         Checker checker = new Checker(cluster, Client.valueOf(client.toUpperCase(Locale.ROOT)));
         checker.runSeeds(Long.getLong("ngrid.checker.seed", 0), Integer.getInteger("ngrid.checker.count", 6));
+        checker.verify();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource
+    void aTransactionThatSpansAFailoverKeepsTheRules(Client client) {
+        Checker checker = new Checker(cluster, client);
+        checker.run(List.of(Examples.interruptedTransaction()), Plant.NONE);
         checker.verify();
     }
 

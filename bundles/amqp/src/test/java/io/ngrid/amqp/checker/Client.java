@@ -18,6 +18,8 @@ enum Client {
         DOUBLED_SEND,
         /** A commit whose connection is lost may fail although it has taken effect. */
         UNCERTAIN_COMMIT,
+        /** The commit of a transaction that a failover has interrupted reaches the server as a rollback, which counts an attempt. */
+        COUNTED_FAILOVER,
         /** {@code recover} redelivers from the client's memory, without a backoff or an end. */
         LOCAL_RECOVER,
         /** A listener that throws only releases its message. The first release is free, and later messages may overtake it. */

@@ -33,6 +33,15 @@ final class Examples {
         return scenario(mode + " " + cuts, new Sending(0, false, true, 1, List.of()), consuming, target, jobs);
     }
 
+    /** A transaction of two messages loses its connection after the first. A single attempt that counts makes a dead letter. */
+    static Scenario interruptedTransaction() {
+        List<Cut> cuts = List.of(new Cut(Frame.Filter.SERVER_TRANSFER, 2, Cut.Kind.BEFORE));
+        Consuming consuming = new Consuming(Mode.TRANSACTED, Style.RECEIVE, 1, 1, 0, 2, false, 1, cuts);
+        Sending sending = new Sending(0, false, true, 1, List.of());
+        List<Job> jobs = List.of(Job.PLAIN, Job.PLAIN);
+        return new Scenario("interrupted transaction", Source.QUEUE, 1, jobs, sending, consuming, Target.NONE, false);
+    }
+
     /** Two processes, which must both get work. */
     static Scenario sharing() {
         Consuming consuming = new Consuming(Mode.AUTO, Style.LISTENER, 2, 1, 10, 1, false, 1, List.of());

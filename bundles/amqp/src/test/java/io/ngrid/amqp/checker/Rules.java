@@ -99,7 +99,9 @@ final class Rules {
             return;
         }
         long failures = send.handlings.stream()
-                .filter(handling -> handling.outcome == Outcome.FAILED || mayHaveTimedOut(handling))
+                .filter(handling -> handling.outcome == Outcome.FAILED
+                        || mayHaveTimedOut(handling)
+                        || isRolledBackByClient(handling))
                 .count();
         // The first losses are free. They can include deliveries that have not reached the proxy, so connections are
         // counted too.
@@ -129,6 +131,16 @@ final class Rules {
                 && scenario.target() != Scenario.Target.NONE
                 && wire.isLost()
                 && wire.endedAt - handling.start > Cluster.TRANSACTION_TIMEOUT.toNanos() / 2;
+    }
+
+    private boolean isRolledBackByClient(Handling handling) {
+        return client.has(Difference.COUNTED_FAILOVER)
+                && mode == Mode.TRANSACTED
+                && handling.outcome == Outcome.UNKNOWN
+                && handling.unit.stream()
+                        .takeWhile(earlier -> earlier != handling)
+                        .anyMatch(earlier ->
+                                earlier.transfer.wire != handling.transfer.wire && earlier.transfer.wire.isLost());
     }
 
     private boolean mayCountAsLoss(Transfer transfer) {
