@@ -67,6 +67,11 @@ final class ConsumerWorkload {
         return pending.size();
     }
 
+    /** The number of pending calls that wait for a turn. */
+    long waitingTurns() {
+        return expiry == null ? 0 : expiry.waitingTurns(pending);
+    }
+
     private void scheduleNext(SimulatedNode node) {
         long pause = 1 + (long) (-Math.log(1 - random.nextDouble()) * plan.thinkNanos() * 3);
         cluster.time().at(cluster.time().now() + pause, () -> {

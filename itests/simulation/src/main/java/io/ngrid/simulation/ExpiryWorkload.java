@@ -34,6 +34,7 @@ final class ExpiryWorkload {
     private final QueueSettings queue;
     private final Action createMap = new CatalogAction.CreateMap(MapSettings.of(TtlMapMonitor.MAP, "bytes", "bytes"));
     private final Map<SimulatedNode, MirroringListener> listeners = new HashMap<>();
+    private final Map<CompletableFuture<?>, CompletableFuture<?>> turns = new HashMap<>();
 
     ExpiryWorkload(SimulatedCluster cluster, Plan plan, Recorder recorder) {
         this.plan = plan;
@@ -88,8 +89,20 @@ final class ExpiryWorkload {
             return client.offerWaiting(offer, millis * MILLI, plan.operationTimeoutNanos());
         }
         CompletableFuture<GridClient.WriteResult> turn = client.awaitTurn(offer.queue(), millis % 2 == 0);
+
         Action step = new CompositeAction.Atomically(List.of(), List.of(offer));
-        return turn.thenCompose(woken -> client.writeInTurn(step, turn, plan.operationTimeoutNanos()));
+        CompletableFuture<?> call =
+                turn.thenCompose(woken -> client.writeInTurn(step, turn, plan.operationTimeoutNanos()));
+        turns.put(call, turn);
+        return call;
+    }
+
+    /** Returns how many of these calls wait for a turn. */
+    long waitingTurns(List<CompletableFuture<?>> calls) {
+        return calls.stream()
+                .map(turns::get)
+                .filter(turn -> turn != null && !turn.isDone())
+                .count();
     }
 
     /**

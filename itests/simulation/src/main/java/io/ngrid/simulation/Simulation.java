@@ -365,10 +365,13 @@ public final class Simulation {
         if (messaging != null) {
             messaging.stop();
         }
+        // A wait for a turn has no timeout. Behind a backlog of proposals, each wake expires before the next one is
+        // sent [S5].
+        long turns = consumers == null ? 0 : consumers.waitingTurns() * SECOND;
         await(
                 "[S4]",
                 "all pending calls complete, " + workload.pending() + " are in flight",
-                Math.max(plan.operationTimeoutNanos(), 5 * SECOND) + plan.operationTimeoutNanos() + GRACE,
+                Math.max(plan.operationTimeoutNanos(), 5 * SECOND) + plan.operationTimeoutNanos() + turns + GRACE,
                 () -> workload.pending() == 0
                         && (consumers == null || consumers.pending() == 0)
                         && (keys == null || keys.pending() == 0)

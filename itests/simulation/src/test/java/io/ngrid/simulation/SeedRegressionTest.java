@@ -98,4 +98,12 @@ class SeedRegressionTest {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any().withoutKeysAndLocks(), null);
         assertThat(outcome.rule()).as(outcome.message()).isNull();
     }
+
+    /** [S5] Calls wait for their turns on a node with a long backlog, which exceeded the time that the simulator allowed. */
+    @Test
+    @Tag("slow")
+    void turnsBehindABacklogEnd() {
+        Simulation.Outcome outcome = Simulation.run(660_204, Options.any(), null);
+        assertThat(outcome.rule()).as(outcome.message()).isNull();
+    }
 }
