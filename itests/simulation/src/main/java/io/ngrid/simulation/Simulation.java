@@ -365,9 +365,11 @@ public final class Simulation {
         if (messaging != null) {
             messaging.stop();
         }
-        // A wait for a turn has no timeout. Behind a backlog of proposals, each wake expires before the next one is
-        // sent [S5].
-        long turns = consumers == null ? 0 : consumers.waitingTurns() * SECOND;
+        // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
+        // timeout [S5].
+        long turns = consumers == null
+                ? 0
+                : consumers.waitingTurns() * plan.electionTimeout().toNanos();
         await(
                 "[S4]",
                 "all pending calls complete, " + workload.pending() + " are in flight",
