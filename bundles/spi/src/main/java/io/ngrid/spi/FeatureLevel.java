@@ -128,6 +128,9 @@ public final class FeatureLevel {
     /** The management services of the nodes can ask each other, as for their connections. */
     public static final int PEER_QUESTIONS = 11;
 
+    /** A retry that was blocked by its ordering key stops a strict queue again when it is activated. */
+    public static final int STRICT_RETRIES = 11;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 11;
 

@@ -76,6 +76,7 @@ final class MessagingModel {
     boolean advance(LogEntry entry, int level, boolean timersContinue) {
         boolean hasGracePeriods = level >= FeatureLevel.DELIVERIES;
         clock.keepsNewest = level >= FeatureLevel.CLIENT_FAILOVER;
+        clock.keepsStrictRetries = level >= FeatureLevel.STRICT_RETRIES;
         index = entry.index();
         epoch = entry.epoch();
         long bridged = clock.advance(entry, hasGracePeriods, timersContinue);

@@ -11,6 +11,9 @@ final class ModelClock {
     /** Whether the rules of feature level 11 for full temporary queues apply to the current entry [Q37]. */
     boolean keepsNewest;
 
+    /** Whether a retry that was blocked stops a strict queue again [Q6]. */
+    boolean keepsStrictRetries;
+
     private long now;
     private Grace leases = Grace.NONE;
     private Grace timers = Grace.NONE;

@@ -170,7 +170,8 @@ final class ModelQueue {
     }
 
     private boolean delivers() {
-        Predicate<ModelElement> unfinished = element -> element.isInFlight() || (element.due != 0 && element.returned);
+        Predicate<ModelElement> unfinished =
+                element -> element.isInFlight() || (element.due != 0 && element.returned && !element.blocked);
         return !paused && !(isStrict() && elements.values().stream().anyMatch(unfinished));
     }
 
@@ -453,6 +454,7 @@ final class ModelQueue {
                 && withKeyOf(changed).noneMatch(other -> !other.blocked && other.attempts > 0)) {
             withKeyOf(changed).forEach(other -> other.blocked = true);
             first.blocked = false;
+            first.returned &= clock.keepsStrictRetries && isStrict() && first.due > clock.now();
             // During a grace period an expired element remains, but is not activated for delivery.
             first.due = first.due > clock.now() ? first.due : first.expires <= clock.now() ? clock.now() : 0;
         }

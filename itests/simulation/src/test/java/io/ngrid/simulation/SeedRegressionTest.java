@@ -99,11 +99,15 @@ class SeedRegressionTest {
         assertThat(outcome.rule()).as(outcome.message()).isNull();
     }
 
-    /** [S5] Calls wait for their turns on a node with a long backlog, which exceeded the time that the simulator allowed. */
-    @Test
+    /**
+     * [S5] Calls wait for their turns on a node with a long backlog, which exceeded the time that the simulator allowed.
+     * [Q6] A redriven element blocks a retry in a strict queue.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {660_204, 660_235})
     @Tag("slow")
-    void turnsBehindABacklogEnd() {
-        Simulation.Outcome outcome = Simulation.run(660_204, Options.any(), null);
+    void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
+        Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
         assertThat(outcome.rule()).as(outcome.message()).isNull();
     }
 }

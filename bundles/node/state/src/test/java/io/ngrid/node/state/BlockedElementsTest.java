@@ -203,6 +203,38 @@ class BlockedElementsTest {
         assertThat(pollAll()).containsExactly(2L, 1L, 3L);
     }
 
+    @Test
+    void retryThatYieldedToADeadLetterStillStopsAStrictQueue() throws IOException {
+        displaceARetry(FeatureLevel.LATEST);
+        grid.state = StateCodecTest.read(StateCodecTest.write(grid.state));
+        assertThat(pollAll()).containsExactly(1L);
+        pass(6);
+        assertThat(pollAll()).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void retryThatYieldedToADeadLetterIsOnlyDelayedBelowItsLevel() {
+        displaceARetry(FeatureLevel.STRICT_RETRIES - 1);
+        assertThat(pollAll()).containsExactly(1L, 3L);
+    }
+
+    private void displaceARetry(int level) {
+        create(level, 10, DeliverySettings.UNSET.withStrict(true));
+        offer("a", "a", "b");
+        reject();
+        grid.run(new DeliveryAction.Nack(receive(), 5 * SECOND, false, ""));
+        redrive();
+    }
+
+    @Test
+    void activatedElementWithTheDelayOfItsOfferDoesNotStopAStrictQueue() {
+        create(FeatureLevel.LATEST, 10, DeliverySettings.UNSET.withStrict(true));
+        offer("a");
+        grid.run(ordered("a", 5 * SECOND));
+        offer("b");
+        assertThat(pollAll()).containsExactly(1L, 3L);
+    }
+
     /** A polled element becomes a dead letter under a new sequence [Q15]. */
     @Test
     void polledDeadLetterPrecedesElementsWithLowerSequences() {

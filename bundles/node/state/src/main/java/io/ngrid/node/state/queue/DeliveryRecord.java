@@ -286,7 +286,12 @@ public record DeliveryRecord(
         return (status == Status.DELAYED || status == Status.BLOCKED) && deadline != NO_DEADLINE && attempts == 0;
     }
 
-    /** Whether it waits for a retry. One that was blocked in between is {@link Status#DELAYED}. */
+    /** Whether a consumer has held it, even if no attempt was counted. */
+    boolean wasDelivered() {
+        return attempts > 0 || node != null;
+    }
+
+    /** Whether it waits for a retry. One that was blocked in between can be {@link Status#DELAYED}. */
     boolean isRetrying() {
         return status == Status.RETURNED || (status == Status.DELAYED && attempts > 0);
     }

@@ -1032,9 +1032,14 @@ public final class QueueState {
                 // The expiry scan has passed over blocked elements, so an expired one is left to the processing of
                 // deadlines.
                 boolean waits = due > now || expiry(sequence, record) <= now;
+                boolean stopsQueue = level >= FeatureLevel.STRICT_RETRIES
+                        && isStrict()
+                        && due > now
+                        && record.wasDelivered(); // [Q6]
+                DeliveryRecord.Status status =
+                        stopsQueue ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
                 after = waits
-                        ? after.with(
-                                after.deliveries.with(sequence, record.waiting(DeliveryRecord.Status.DELAYED, due)))
+                        ? after.with(after.deliveries.with(sequence, record.waiting(status, due)))
                         : after.withDueTime(sequence, record, now, level)
                                 .ready(sequence, record.ready(record.attempts()));
             }
