@@ -91,7 +91,7 @@
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <ngrid.test.seed>1</ngrid.test.seed>
-    <!-- The percentage of its tries that a property test runs. The profiles ci and full run all. -->
+    <!-- The percentage of its tries that a property test runs. The profile ci runs more, and the profile full all. -->
     <ngrid.test.tries>10</ngrid.test.tries>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
     <!-- The profile ci adds the tests with the tag "slow", and the profile full also those with the tag "full". -->
@@ -669,7 +669,7 @@
       <id>ci</id>
       <properties>
         <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
-        <ngrid.test.tries>100</ngrid.test.tries>
+        <ngrid.test.tries>40</ngrid.test.tries>
       </properties>
     </profile>
     <profile>

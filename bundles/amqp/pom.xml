@@ -144,7 +144,7 @@
       <!-- The slow tests need the processors. -->
       <id>ci</id>
       <properties>
-        <forkCount>2</forkCount>
+        <forkCount>3</forkCount>
       </properties>
     </profile>
   </profiles>

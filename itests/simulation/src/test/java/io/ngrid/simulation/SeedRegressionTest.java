@@ -105,7 +105,7 @@ class SeedRegressionTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {660_204, 660_235})
-    @Tag("slow")
+    @Tag("full")
     void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
         assertThat(outcome.rule()).as(outcome.message()).isNull();

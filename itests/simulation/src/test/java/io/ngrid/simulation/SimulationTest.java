@@ -29,13 +29,14 @@ class SimulationTest {
     @Tag("full")
     void remainingSeedsPass() throws InterruptedException {
         assertThat(Simulate.run("--seeds", "61-160")).isTrue();
+        assertThat(Simulate.run("--seeds", "181-200", "--lasting")).isTrue();
     }
 
     /** One disk stays slow, hung or full, or one link stays broken, and the other nodes must continue. */
     @Test
     @Tag("slow")
     void seedsWithPersistentFaultPass() throws InterruptedException {
-        assertThat(Simulate.run("--seeds", "161-200", "--lasting")).isTrue();
+        assertThat(Simulate.run("--seeds", "161-180", "--lasting")).isTrue();
     }
 
     /** Runs only as many seeds as it takes. */

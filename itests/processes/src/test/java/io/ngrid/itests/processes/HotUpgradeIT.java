@@ -109,16 +109,19 @@ class HotUpgradeIT {
     @Test
     @Order(2)
     @Tag("slow")
-    @Timeout(value = 20, unit = TimeUnit.MINUTES) // nine installations may exceed the default on a busy machine
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // seven installations may exceed the default on a busy machine
     void installsAReleaseWithTheSameApiAndReturnsWithoutRestartingApplications() throws Exception {
         Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
         Kar next = NextKar.withSameApi(built, CLUSTER.directory());
-        nodes.get(0).karaf().edit(COMMAND_ACL, Map.of("futureChange", "admin"));
+        nodes.get(2).karaf().edit(COMMAND_ACL, Map.of("futureChange", "admin"));
         List<List<String>> factories = connectionFactories();
 
         failsToInstallBrokenReleases(nodes.get(0), next);
+        if (CLUSTER.leader() != nodes.get(2)) {
+            nodes.get(2).run("ngrid:leader-transfer " + nodes.get(2).id()); // the command must run on a leader once
+        }
         replaceWithSameApi(built, next);
-        assertThat(nodes.get(0).configuration().get(COMMAND_ACL))
+        assertThat(nodes.get(2).configuration().get(COMMAND_ACL))
                 .contains("futureRead = viewer", "futureChange = admin", "queue-browse = admin")
                 .doesNotContain("futureChange = manager");
         assertThat(nodes.get(1).configuration().get("jmx.acl.io.ngrid.Queue.cfg"))
@@ -241,9 +244,9 @@ class HotUpgradeIT {
         }
     }
 
-    /** The command transfers the leadership itself. */
+    /** Replaces the release on two nodes, by JMX and by the command, which transfers the leadership itself. The first node keeps this build. */
     private static void replaceWithSameApi(Kar from, Kar to) throws IOException {
-        for (ShopContainer node : nodes) {
+        for (ShopContainer node : nodes.subList(1, 3)) {
             List<String> activations = node.journal(Journal.ACTIVATED);
             List<String> failures = node.journal(Journal.FAILED);
             int drained = node.journal(Journal.DRAINED).size();

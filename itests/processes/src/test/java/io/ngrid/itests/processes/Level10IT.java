@@ -42,14 +42,6 @@ class Level10IT extends ReleasedDataCases {
         assertTimers(replay.last());
     }
 
-    /** Two other tests check the same data after a checkpoint of this build. */
-    @Test
-    @Tag("full")
-    @Override
-    void directoryKeepsAllDataAtItsLevel() throws IOException {
-        super.directoryKeepsAllDataAtItsLevel();
-    }
-
     @Test
     void exportImports() throws IOException {
         importCompressedExport();

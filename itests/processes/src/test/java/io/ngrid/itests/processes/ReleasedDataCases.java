@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,7 +36,9 @@ abstract class ReleasedDataCases {
         this.release = release;
     }
 
+    /** CI opens the same directory, and checks the same data after it has raised the level. */
     @Test
+    @Tag("full")
     void directoryKeepsAllDataAtItsLevel() throws IOException {
         one.unpack(release, "killed");
         start(CURRENT);
