@@ -14,8 +14,10 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
+import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
@@ -216,6 +218,34 @@ class BlockedElementsTest {
     void retryThatYieldedToADeadLetterIsOnlyDelayedBelowItsLevel() {
         displaceARetry(FeatureLevel.STRICT_RETRIES - 1);
         assertThat(pollAll()).containsExactly(1L, 3L);
+    }
+
+    @Test
+    void retryThatYieldedToADeadLetterStillStopsARestoredStrictQueue() {
+        displaceARetry(FeatureLevel.LATEST);
+        List<SavedElement> saved = present().stream()
+                .map(sequence ->
+                        SavedItems.element(grid.state, queue(), sequence, body(sequence < 3 ? "a" : "b"), number -> ""))
+                .toList();
+
+        BlockedElementsTest restored = new BlockedElementsTest();
+        restored.create(FeatureLevel.LATEST, 10, DeliverySettings.UNSET.withStrict(true));
+        restored.grid.run(new RestoreAction.AddElements("q", saved));
+
+        assertThat(restored.pollAll()).containsExactly(1L);
+        restored.pass(6);
+        assertThat(restored.pollAll()).containsExactly(2L, 3L);
+    }
+
+    /** This is one of the manual's known limitations. */
+    @Test
+    void otherKeysOfAStrictQueueOvertakeTheKeyOfAPolledDeadLetter() {
+        create(FeatureLevel.LATEST, 10, DeliverySettings.UNSET.withStrict(true));
+        offer("a", "a", "b");
+        grid.run(TestGrid.poll("q"));
+        grid.run(new DeliveryAction.AddDeadLetters("q", List.of(body("a")), "undecodable"));
+        redrive();
+        assertThat(pollAll()).containsExactly(3L, 4L, 2L);
     }
 
     private void displaceARetry(int level) {
