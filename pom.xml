@@ -90,6 +90,10 @@
     <ngrid.test.jvm>${java.home}/bin/java</ngrid.test.jvm>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
+    <!-- For test JVMs, plain nodes and Karafs. The default metaspace size causes full collections while classes load. -->
+    <ngrid.test.memoryOptions>-XX:MetaspaceSize=192m ${ngrid.test.hugePages}</ngrid.test.memoryOptions>
+    <!-- .ci/run sets this option if the kernel supports it. -->
+    <ngrid.test.hugePages/>
     <ngrid.test.seed>1</ngrid.test.seed>
     <!-- The percentage of its tries that a property test runs. The profile ci runs more, and the profile full all. -->
     <ngrid.test.tries>10</ngrid.test.tries>
@@ -494,7 +498,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <jvm>${ngrid.test.jvm}</jvm>
-            <argLine>@{argLine} ${ngrid.test.jvmOptions}</argLine>
+            <argLine>@{argLine} ${ngrid.test.memoryOptions} ${ngrid.test.jvmOptions}</argLine>
             <excludedGroups>${ngrid.test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -515,7 +519,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <jvm>${ngrid.test.jvm}</jvm>
-            <argLine>@{argLine} ${ngrid.test.jvmOptions}</argLine>
+            <argLine>@{argLine} ${ngrid.test.memoryOptions} ${ngrid.test.jvmOptions}</argLine>
             <excludedGroups>${ngrid.test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>

@@ -17,6 +17,8 @@
   <properties>
     <!-- These tests spend much of their time waiting for timeouts and leases. -->
     <forkCount>3</forkCount>
+    <!-- Compiling takes much of the time of these short-lived processes, so they inline only trivial methods. -->
+    <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
   </properties>
 
   <dependencies>
@@ -348,7 +350,11 @@
         <configuration>
           <!-- This order starts the longest classes early, and is the same on every file system. -->
           <runOrder>alphabetical</runOrder>
+          <environmentVariables>
+            <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
+          </environmentVariables>
           <systemPropertyVariables>
+            <ngrid.test.processOptions>${ngrid.test.processOptions}</ngrid.test.processOptions>
             <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
             <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>
             <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>

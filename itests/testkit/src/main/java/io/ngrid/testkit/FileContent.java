@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 final class FileContent {
     private static final int PAGE = 4096;
 
+    /** Copying and comparing are faster than loops in a JVM without the optimizing compiler. */
+    private static final byte[] ZEROS = new byte[PAGE];
+
     private byte[] @Nullable [] pages;
     private long length;
 
@@ -75,11 +78,7 @@ final class FileContent {
             int inPage = (int) ((position + done) % PAGE);
             int n = Math.min(wanted - done, PAGE - inPage);
             byte[] page = pages[(int) ((position + done) / PAGE)];
-            if (page == null) {
-                Arrays.fill(target, offset + done, offset + done + n, (byte) 0);
-            } else {
-                System.arraycopy(page, inPage, target, offset + done, n);
-            }
+            System.arraycopy(page == null ? ZEROS : page, inPage, target, offset + done, n);
             done += n;
         }
         return wanted;
@@ -132,11 +131,6 @@ final class FileContent {
     }
 
     private static boolean isZero(byte[] bytes, int offset, int count) {
-        for (int i = offset; i < offset + count; i++) {
-            if (bytes[i] != 0) {
-                return false;
-            }
-        }
-        return true;
+        return Arrays.equals(bytes, offset, offset + count, ZEROS, 0, count);
     }
 }

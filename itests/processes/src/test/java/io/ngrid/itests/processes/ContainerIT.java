@@ -45,7 +45,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class ContainerIT {
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final String FAST_START = "-Xmx192m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+    private static final String FAST_START = "-Xmx192m " + QuickJvm.OPTIONS;
     private static final String PASSWORD = "s3cret$=#&'\"";
     private static final int EX_CONFIG = 78;
 

@@ -182,7 +182,6 @@ class DistributionIT {
         assertHttpsAsDocumented();
     }
 
-    /** The request names an address that the certificate does not, like a probe. */
     /** The JVM dies while Karaf installs the bundles, and another program takes the AMQP port before it is back. */
     private void returnsAfterAKillIfTheAmqpServerDoesNotStart(Kar running, int amqpPort) throws Exception {
         int deployments = log().split("Installing bundles:", -1).length;
@@ -267,6 +266,7 @@ class DistributionIT {
                 .toList();
     }
 
+    /** The request names an address that the certificate does not, like a probe. */
     private void assertHttpsAsDocumented() throws Exception {
         Path file = karaf.base().resolve("etc/console.p12");
         ProcessBuilder keytool = new ProcessBuilder(
@@ -332,7 +332,7 @@ class DistributionIT {
 
     private static ProcessBuilder withOptions(ProcessBuilder command) {
         command.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
-        command.environment().put("EXTRA_JAVA_OPTS", "-Xms64m -Xmx192m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        command.environment().put("EXTRA_JAVA_OPTS", "-Xms64m -Xmx192m " + QuickJvm.OPTIONS);
         return command;
     }
 

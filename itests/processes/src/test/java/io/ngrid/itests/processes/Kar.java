@@ -1,5 +1,7 @@
 package io.ngrid.itests.processes;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -40,7 +43,7 @@ final class Kar {
 
     static Kar write(Path directory, String version, Map<String, byte[]> entries) throws IOException {
         Path file = directory.resolve("ngrid-features-" + version + ".kar");
-        zip(entries, new ZipOutputStream(Files.newOutputStream(file)));
+        zip(entries, new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file))));
         return new Kar(file, entries);
     }
 
@@ -103,7 +106,7 @@ final class Kar {
     /** The files of a KAR or a jar, in their order: the manifest must stay first. Closes the stream. */
     static Map<String, byte[]> unzip(InputStream archive) throws IOException {
         Map<String, byte[]> entries = new LinkedHashMap<>();
-        try (ZipInputStream in = new ZipInputStream(archive)) {
+        try (ZipInputStream in = new ZipInputStream(new BufferedInputStream(archive))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 if (!entry.isDirectory()) {
                     entries.put(entry.getName(), in.readAllBytes());
@@ -116,6 +119,7 @@ final class Kar {
     /** Closes the stream. */
     static void zip(Map<String, byte[]> entries, ZipOutputStream out) throws IOException {
         try (out) {
+            out.setLevel(Deflater.NO_COMPRESSION); // most of the content consists of jars
             for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
                 out.putNextEntry(new ZipEntry(entry.getKey()));
                 out.write(entry.getValue());

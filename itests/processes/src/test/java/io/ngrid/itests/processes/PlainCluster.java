@@ -37,7 +37,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     static final Duration LONG = Timeouts.HANG.multipliedBy(2);
     static final int NODES = 3;
 
-    static final List<String> SMALL = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    static final List<String> SMALL = List.of(("-Xmx128m " + QuickJvm.OPTIONS).split(" +"));
 
     private final int size;
     private final List<String> jvmOptions;

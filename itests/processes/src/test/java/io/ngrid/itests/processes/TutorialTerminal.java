@@ -18,8 +18,6 @@ final class TutorialTerminal implements AutoCloseable {
     /** The pages use the ports 7401 to 7443: the third digit selects the service, and the last the node. */
     private static final Pattern PORT = Pattern.compile("\\b74([0-4])([1-3]|\\$n)\\b");
 
-    private static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
-
     /** Only ends commands that hang. One block boots three containers while other tests run. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -34,6 +32,10 @@ final class TutorialTerminal implements AutoCloseable {
         home = Files.createDirectory(files.resolve("home"));
         // Maven would otherwise find this build's .mvn in a parent directory.
         Files.createDirectory(files.resolve(".mvn"));
+        // JDK_JAVA_OPTIONS would add a line to the output that the page shows.
+        Path java = Files.createDirectory(files.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nexec \"$JAVA_HOME/bin/java\" " + QuickJvm.OPTIONS + " \"$@\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
     }
 
     Path home() {
@@ -81,9 +83,9 @@ final class TutorialTerminal implements AutoCloseable {
         environment.put("HOME", home.toString());
         environment.put("NGRID", ngrid);
         environment.put("JAVA_HOME", java);
-        environment.put("PATH", java + "/bin:" + environment.get("PATH"));
-        environment.put("EXTRA_JAVA_OPTS", QUICK_JVM + " -Xmx256m");
-        environment.put("MAVEN_OPTS", QUICK_JVM);
+        environment.put("PATH", files + "/bin:" + java + "/bin:" + environment.get("PATH"));
+        environment.put("EXTRA_JAVA_OPTS", QuickJvm.OPTIONS + " -Xmx256m");
+        environment.put("MAVEN_OPTS", QuickJvm.OPTIONS);
         environment.put("MAVEN_ARGS", String.join(" ", UserProject.isolation(files)));
     }
 

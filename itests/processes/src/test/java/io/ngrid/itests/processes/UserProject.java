@@ -37,7 +37,7 @@ final class UserProject {
         ProcessBuilder maven = new ProcessBuilder(command).directory(project.toFile());
         maven.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
         maven.environment().put("MAVEN_BASEDIR", project.toString()); // not this build's .mvn
-        maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        maven.environment().put("MAVEN_OPTS", QuickJvm.OPTIONS);
         assertThat(KarafNodes.run(maven)).contains("BUILD SUCCESS").doesNotContain("WARNING");
         return project;
     }
