@@ -26,7 +26,6 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -51,16 +50,6 @@ class HotUpgradeIT {
     private static final Pattern UNANSWERED_SEND =
             Pattern.compile("application error in (transacted|relay-\\d): .*: The server is closing: .*");
 
-    private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
-
-    /** Between disruptions, the full rate would only slow the test's other steps and lengthen the final check. */
-    private static final Duration IDLE_PAUSE = Duration.ofSeconds(1);
-
-    @FunctionalInterface
-    private interface Disruption {
-        void run() throws IOException;
-    }
-
     @RegisterExtension
     static final ShopCluster CLUSTER = new ShopCluster();
 
@@ -75,22 +64,8 @@ class HotUpgradeIT {
         last = CLUSTER.start(
                 Release.LAST, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
         jms = new JmsWorkload(installAmqp(), "karaf", "karaf");
-        jms.start(BUSY_PAUSE);
+        jms.start(Duration.ofMillis(100)); // it runs for minutes, and the last test must receive all its messages
         jms.awaitProgress();
-    }
-
-    /** Runs a step while the JMS clients work at their full rate, and waits until they have recovered. */
-    private static void underLoad(Disruption disruption) throws IOException {
-        jms.setPause(BUSY_PAUSE);
-        jms.awaitProgress();
-        disruption.run();
-        jms.awaitProgress();
-        jms.setPause(IDLE_PAUSE);
-    }
-
-    @AfterEach
-    void reduceTheLoad() {
-        jms.setPause(IDLE_PAUSE);
     }
 
     @AfterAll
@@ -171,8 +146,9 @@ class HotUpgradeIT {
     @Order(4)
     void survivesTheKillOfTheLeader() throws IOException {
         ShopContainer killed = CLUSTER.leader();
-        underLoad(killed.karaf()::kill);
+        killed.karaf().kill();
         nodes.stream().filter(node -> node != killed).forEach(ShopContainer::awaitWork);
+        jms.awaitProgress();
         killed.karaf().start();
         KarafNodes.awaitBoot(killed.karaf());
         killed.awaitWork();
@@ -182,11 +158,10 @@ class HotUpgradeIT {
     @Order(5)
     @Tag("slow")
     void survivesTheKillOfAllNodes() throws IOException {
-        underLoad(() -> {
-            CLUSTER.killAll();
-            CLUSTER.startAll();
-        });
+        CLUSTER.killAll();
+        CLUSTER.startAll();
         nodes.forEach(node -> CLUSTER.assertRuns(node, last, built));
+        jms.awaitProgress();
     }
 
     @Test
@@ -194,7 +169,6 @@ class HotUpgradeIT {
     void nothingIsLost() throws Exception {
         CLUSTER.assertNothingLostAndEachOrderBilledOnce();
         assertThat(jms.failovers().values()).as("reconnections of each client").allMatch(count -> count > 0);
-        jms.setPause(BUSY_PAUSE);
         assertThat(jms.finish().violations()).allMatch(UNANSWERED_SEND.asMatchPredicate());
         eventually()
                 .untilAsserted(() -> assertThat(nodes.get(0).run("ngrid:queue-list --temporary --json"))
@@ -276,22 +250,18 @@ class HotUpgradeIT {
             List<String> activations = node.journal(Journal.ACTIVATED);
             List<String> failures = node.journal(Journal.FAILED);
             int drained = node.journal(Journal.DRAINED).size();
-            underLoad(() -> {
-                node.holdHandlers();
-                if (node == nodes.get(1)) {
-                    installByJmx(node, to);
-                } else {
-                    boolean leads = node.status("State").equals("LEADER");
-                    String output = node.run("ngrid:release-install " + to.file());
-                    assertThat(output)
-                            .contains("OK: the node runs " + to.version())
-                            .doesNotContain("Warning");
-                    assertThat(output.contains("Transferred the leadership"))
-                            .as(output)
-                            .isEqualTo(leads);
-                }
-                node.releaseHandlers();
-            });
+            node.holdHandlers();
+            if (node == nodes.get(1)) {
+                installByJmx(node, to);
+            } else {
+                boolean leads = node.status("State").equals("LEADER");
+                String output = node.run("ngrid:release-install " + to.file());
+                assertThat(output).contains("OK: the node runs " + to.version()).doesNotContain("Warning");
+                assertThat(output.contains("Transferred the leadership"))
+                        .as(output)
+                        .isEqualTo(leads);
+            }
+            node.releaseHandlers();
             CLUSTER.assertRuns(node, from, to);
             assertThat(node.run("feature:list -i --no-format; kar:list"))
                     .contains("ngrid-jakarta-jms")
@@ -299,6 +269,7 @@ class HotUpgradeIT {
             assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
             assertThat(node.journal(Journal.ACTIVATED)).as("activations").isEqualTo(activations);
             assertThat(node.journal(Journal.FAILED)).as("failed offers").isEqualTo(failures);
+            jms.awaitProgress();
         }
     }
 }

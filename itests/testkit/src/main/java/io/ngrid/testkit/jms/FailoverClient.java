@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsConnectionListener;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
@@ -28,14 +27,13 @@ final class FailoverClient {
     private final String name;
     private final JmsConnection connection;
     private final JmsHistory history;
-    private final Supplier<Duration> pause;
+    private final Duration pause;
     private final AtomicInteger progress = new AtomicInteger();
     private final AtomicInteger failovers = new AtomicInteger();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private @Nullable Thread thread;
 
-    FailoverClient(String name, JmsConnection connection, JmsHistory history, Supplier<Duration> pause)
-            throws JMSException {
+    FailoverClient(String name, JmsConnection connection, JmsHistory history, Duration pause) throws JMSException {
         this.pause = pause;
         this.name = name;
         this.connection = connection;
@@ -78,7 +76,7 @@ final class FailoverClient {
                 if (step.run()) {
                     progress.incrementAndGet();
                 }
-            } while (!stopping.await(pause.get().toMillis(), TimeUnit.MILLISECONDS));
+            } while (!stopping.await(pause.toMillis(), TimeUnit.MILLISECONDS));
         } catch (JMSException | InterruptedException | RuntimeException e) {
             history.error(name, e);
         }

@@ -40,7 +40,7 @@ public final class JmsWorkload implements AutoCloseable {
     private final List<FailoverClient> clients = new ArrayList<>();
     private final List<FailoverClient> senders = new ArrayList<>();
     private final List<FailoverClient> relays = new ArrayList<>();
-    private volatile Duration pause = Duration.ZERO;
+    private Duration pause = Duration.ZERO;
 
     /** Takes the address of each node, such as {@code amqp://127.0.0.1:5672}. */
     public JmsWorkload(List<String> nodes, String user, String password) {
@@ -81,11 +81,6 @@ public final class JmsWorkload implements AutoCloseable {
         requester.repeat(steps.requester(requester.connection()));
     }
 
-    /** Changes the pause of the running clients. */
-    public void setPause(Duration pause) {
-        this.pause = pause;
-    }
-
     private void startSender(String name, Destination destination, Flow... flows) throws JMSException {
         FailoverClient sender = client(name);
         senders.add(sender);
@@ -93,7 +88,7 @@ public final class JmsWorkload implements AutoCloseable {
     }
 
     private FailoverClient client(String name) throws JMSException {
-        FailoverClient client = new FailoverClient(name, connect(name, clients.size()), history, () -> pause);
+        FailoverClient client = new FailoverClient(name, connect(name, clients.size()), history, pause);
         clients.add(client);
         return client;
     }
