@@ -408,7 +408,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     /** Sends a message. Thread-safe. */
     boolean send(Message message) {
         OutboundQueue out = outbound;
-        if (out == null || out.isFull()) {
+        if (out == null || out.isFullFor(message)) {
             return false;
         }
         int limit = mesh.options().maxFrameBytes();

@@ -4,6 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.Message;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -39,9 +42,13 @@ final class OutboundQueue {
         return lastSentNanos;
     }
 
-    /** Whether the queue is full. Lets callers skip encoding a frame that would be rejected. */
-    boolean isFull() {
-        return queuedBytes.get() >= maxBytes;
+    /**
+     * Whether the queue has no room for a message. Lets callers skip encoding a frame that would be rejected. Calls and their responses wait
+     * while it is half full, so that a burst of them leaves room for heartbeats and replication.
+     */
+    boolean isFullFor(Message message) {
+        boolean call = message instanceof ClientRequest || message instanceof ClientResponse;
+        return queuedBytes.get() >= (call ? maxBytes / 2 : maxBytes);
     }
 
     /**

@@ -329,7 +329,7 @@ final class Connection {
         return text.replaceAll("\\[[BI]@[0-9a-f]+", "bytes");
     }
 
-    private static int size(Message message) {
+    static int size(Message message) {
         int size = OVERHEAD;
         if (message instanceof ReplicationRequest request) {
             for (var entry : request.entries()) {
@@ -339,6 +339,12 @@ final class Connection {
             size += request.body().length;
         } else if (message instanceof ClientResponse response) {
             size += response.body().length;
+        } else if (message instanceof LogEntries fetched) {
+            for (var entry : fetched.entries()) {
+                size += entry.size();
+            }
+        } else if (message instanceof SnapshotChunk chunk) {
+            size += chunk.bytes().length;
         }
         return size;
     }

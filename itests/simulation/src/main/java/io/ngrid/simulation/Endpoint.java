@@ -151,6 +151,11 @@ final class Endpoint implements Transport {
             return false;
         }
         lanes.allocate();
+        int size = Connection.size(message);
+        if (size > options.maxFrameBytes()) {
+            throw new IllegalArgumentException(message.getClass().getSimpleName() + " has " + size
+                    + " bytes, which exceeds the frame limit of " + options.maxFrameBytes());
+        }
         network.observer.sent(asPeer().member(), to, message);
         network.fetchDelayer.sent(node(), to, message);
         return network.dropped.test(message) || end.send(message, lanes.now());

@@ -1,6 +1,7 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.Durability;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.simulation.check.History;
 import io.ngrid.spi.Quorums;
 import java.time.Duration;
@@ -74,6 +75,11 @@ record Plan(
     private static final long LAST_SEED_WITHOUT_BUDGETS = 25_000;
 
     private static final long LAST_SEED_WITHOUT_TOPICS = 26_000;
+
+    static final long LAST_SEED_WITHOUT_SIZES = 700_000;
+
+    /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
+    private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
 
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
@@ -158,6 +164,19 @@ record Plan(
      */
     boolean hasMessaging() {
         return seed > LAST_SEED_WITHOUT_TOPICS && hasKeysAndLocks() && !hasGreedyQueue();
+    }
+
+    /** Whether the size limits are scaled down, and clients use values near them. Two variations have their own limits and values. */
+    boolean hasScaledLimits() {
+        return seed > LAST_SEED_WITHOUT_SIZES
+                && seed % 2 == 0
+                && hasKeysAndLocks()
+                && !variations.contains(Variation.SMALL_BOUNDS)
+                && !variations.contains(Variation.LARGE_VALUES);
+    }
+
+    SizeLimits limits() {
+        return hasScaledLimits() ? SCALED_LIMITS : SizeLimits.DEFAULT;
     }
 
     Durability durability() {

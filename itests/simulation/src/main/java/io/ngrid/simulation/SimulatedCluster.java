@@ -1,6 +1,7 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.NGridConfig;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Quorums;
@@ -46,6 +47,9 @@ final class SimulatedCluster {
 
     /** Whether power cuts may lose acknowledged writes. */
     boolean mayLoseWrites;
+
+    /** The size limits of the nodes that start from now on. */
+    SizeLimits limits = SizeLimits.DEFAULT;
 
     private long caller;
     private long skippedNanos;

@@ -168,7 +168,8 @@ final class SimulatedNode {
                 nodeLanes,
                 new Random(time.random().nextLong()),
                 version,
-                () -> wallBase.plusNanos(nodeLanes.now() + cluster.skippedNanos()));
+                () -> wallBase.plusNanos(nodeLanes.now() + cluster.skippedNanos()),
+                cluster.limits);
         monitor.levels.started(id(), version);
         starts++;
         failed = false;

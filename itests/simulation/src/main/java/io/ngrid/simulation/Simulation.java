@@ -84,6 +84,7 @@ public final class Simulation {
     private final @Nullable KeyWorkload keys;
     private final @Nullable GreedyWorkload greedy;
     private final @Nullable MessagingWorkload messaging;
+    private final @Nullable SizeWorkload sizes;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -98,9 +99,10 @@ public final class Simulation {
                 plan.quorum(),
                 plan.seed(),
                 plan.electionTimeout(),
-                plan.maxOutboundBytes(),
+                Math.min(plan.maxOutboundBytes(), plan.limits().outboundBytes()),
                 options.components(),
                 listener);
+        cluster.limits = plan.limits();
         cluster.powerIsSteady = plan.isPowerSteady();
         cluster.mayLoseWrites = plan.durability() == Durability.OS && !plan.isPowerSteady();
         cluster.template()
@@ -134,6 +136,7 @@ public final class Simulation {
         messaging = plan.hasMessaging() && !options.noKeysAndLocks()
                 ? new MessagingWorkload(cluster, plan, recorder)
                 : null;
+        sizes = plan.hasScaledLimits() ? new SizeWorkload(cluster, plan) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -220,6 +223,9 @@ public final class Simulation {
         if (messaging != null) {
             messaging.start();
         }
+        if (sizes != null) {
+            sizes.start();
+        }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
             time.tryRunUntil(() -> cluster.nodes().stream().anyMatch(SimulatedNode::isLeader), 10 * SECOND);
@@ -264,7 +270,8 @@ public final class Simulation {
 
     private void checkLogGrowth() {
         long entries = cluster.monitor().logs.committedIndex();
-        long calls = recorder.calls() + (consumers == null ? 0 : consumers.calls());
+        long calls =
+                recorder.calls() + (consumers == null ? 0 : consumers.calls()) + (sizes == null ? 0 : sizes.calls());
         long tenths = cluster.time().now() / (SECOND / 10);
         cluster.monitor()
                 .require(
@@ -298,6 +305,9 @@ public final class Simulation {
         faults.shortages.awaitNoneReported();
         if (greedy != null) {
             greedy.checkAtTheLimit(drainer());
+        }
+        if (sizes != null) {
+            sizes.checkWithoutFaults(drainer());
         }
         cluster.awaitDisks(live()); // a node that has just caught up may have seconds of writes ahead of its vote
         failOver();
@@ -365,6 +375,9 @@ public final class Simulation {
         if (messaging != null) {
             messaging.stop();
         }
+        if (sizes != null) {
+            sizes.stop();
+        }
         // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
         // timeout [S5].
         long turns = consumers == null
@@ -377,6 +390,7 @@ public final class Simulation {
                 () -> workload.pending() == 0
                         && (consumers == null || consumers.pending() == 0)
                         && (keys == null || keys.pending() == 0)
+                        && (sizes == null || sizes.pending() == 0)
                         && (greedy == null || greedy.pending() == 0)
                         && (messaging == null || messaging.pending() == 0));
         if (messaging != null) {

@@ -32,6 +32,9 @@ public final class CallbackExecutor implements AutoCloseable {
     static final int MAX_TASKS = 65_536;
     static final long MAX_BYTES = 64 << 20;
 
+    /** Calls that were admitted earlier can add results beyond {@link #MAX_BYTES}. From this size on, they endanger the node. */
+    static final long SHED_BYTES = Math.max(MAX_BYTES, Runtime.getRuntime().maxMemory() / 4);
+
     private static final Logger LOG = LoggerFactory.getLogger(CallbackExecutor.class);
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -178,7 +181,7 @@ public final class CallbackExecutor implements AutoCloseable {
      * Whether a result that is safe to drop should be replaced with {@link #overloaded}, to save memory.
      *
      * @param caller ID of the thread that made the call
-     * @return true if the caller's queue is full and its threads are blocked
+     * @return true if the caller's queue is full and its threads are blocked, or if it holds a quarter of the heap
      */
     public boolean shouldShed(long caller) {
         if (!congested) {
@@ -186,7 +189,7 @@ public final class CallbackExecutor implements AutoCloseable {
         }
         synchronized (this) {
             TaskQueue queue = queueOf(caller);
-            return queue.isFull() && queue.previousBlocked;
+            return (queue.isFull() && queue.previousBlocked) || queue.bytes >= SHED_BYTES;
         }
     }
 

@@ -91,8 +91,8 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
             }
             try {
                 call = request.apply(Math.max(1, deadline - System.nanoTime()));
-            } catch (CodecException
-                    | NotExecutedException e) { // the map's key format or the feature level rules it out
+            } catch (CodecException | NotExecutedException | IllegalArgumentException e) {
+                // The key format of the map, the feature level or the length of a name rules it out.
                 call = CompletableFuture.failedFuture(e);
             }
             sent = call;

@@ -50,12 +50,17 @@ public final class Payloads {
 
     /** Splits parts into chunks of at most 1 MiB. A larger part forms a chunk by itself. */
     public static <T> List<List<T>> chunks(List<T> parts, ToLongFunction<T> size) {
+        return chunks(parts, size, CHUNK_BYTES);
+    }
+
+    /** Splits parts into chunks of a maximum size. A larger part forms a chunk by itself. */
+    public static <T> List<List<T>> chunks(List<T> parts, ToLongFunction<T> size, long maxBytes) {
         List<List<T>> chunks = new ArrayList<>();
         int first = 0;
         long bytes = 0;
         for (int i = 0; i < parts.size(); i++) {
             long next = size.applyAsLong(parts.get(i));
-            if (i > first && bytes + next > CHUNK_BYTES) {
+            if (i > first && bytes + next > maxBytes) {
                 chunks.add(parts.subList(first, i));
                 first = i;
                 bytes = 0;

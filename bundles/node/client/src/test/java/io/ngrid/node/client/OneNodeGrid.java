@@ -21,6 +21,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.PendingReasons;
@@ -65,7 +66,7 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-loop"));
     private final ScheduledExecutorService callback =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-callback"));
-    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, this, now());
+    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, SizeLimits.DEFAULT, this, now());
     private final Deque<Request> requests = new ArrayDeque<>();
     private final Map<List<Long>, byte[]> bodies = new HashMap<>();
     private final Map<String, Integer> interest = new LinkedHashMap<>();

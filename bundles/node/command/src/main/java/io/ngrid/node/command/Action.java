@@ -62,6 +62,15 @@ public sealed interface Action
         encodeFields(out);
     }
 
+    /**
+     * The length of its encoding, which is far more than {@link #bytes} if it has many small parts.
+     *
+     * @throws IllegalArgumentException if it cannot be encoded
+     */
+    default int encodedBytes() {
+        return ByteWriter.size(this::encode);
+    }
+
     /** The minimum feature level. Below it, every release rejects the action in the same way [U1]. */
     default int level() {
         return opcode().level;

@@ -53,7 +53,7 @@ public final class AnswerCodec {
         } else if (answer instanceof Answer.Failed failed) {
             out.u8(FAILED);
             out.u8(failed.reason().code());
-            out.string(failed.message());
+            out.message(failed.message());
         } else {
             throw new IllegalStateException("no encoding for " + answer.getClass());
         }

@@ -30,15 +30,20 @@ public final class ByteWriter {
      * @param content called twice; must write the same bytes both times
      */
     public static byte[] encode(Consumer<ByteWriter> content) {
-        ByteWriter counter = new ByteWriter(null);
-        content.accept(counter);
-        byte[] bytes = new byte[counter.position];
+        byte[] bytes = new byte[size(content)];
         ByteWriter writer = new ByteWriter(bytes);
         content.accept(writer);
         if (writer.position != bytes.length) {
             throw new IllegalStateException("counted " + bytes.length + " bytes, wrote " + writer.position);
         }
         return bytes;
+    }
+
+    /** Returns the length that {@link #encode} would produce, without copying the content. */
+    public static int size(Consumer<ByteWriter> content) {
+        ByteWriter counter = new ByteWriter(null);
+        content.accept(counter);
+        return counter.position;
     }
 
     /** Writes an unsigned byte. */
@@ -101,12 +106,33 @@ public final class ByteWriter {
 
     /** Writes a string of at most {@link #MAX_STRING} bytes in UTF-8. */
     public void string(String value) {
+        if (buffer == null && value.length() <= MAX_STRING && isAscii(value)) {
+            varint(value.length());
+            position = Math.addExact(position, value.length());
+            return;
+        }
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > MAX_STRING) {
             throw new IllegalArgumentException(
                     "a string of " + utf8.length + " bytes is too long; allowed: " + MAX_STRING);
         }
         bytes(utf8);
+    }
+
+    /** Every write is measured several times, so its names are counted without encoding them. */
+    private static boolean isAscii(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (value.charAt(i) >= 0x80) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Writes an error message as a string. It can quote names and settings of any length, so it is truncated if necessary. */
+    public void message(String text) {
+        boolean fits = text.getBytes(StandardCharsets.UTF_8).length <= MAX_STRING;
+        string(fits ? text : text.substring(0, MAX_STRING / 4) + "... (truncated)");
     }
 
     /** Writes a presence flag, then the string if there is one. */

@@ -16,7 +16,8 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
     static final Footprint NONE = new Footprint(false, HashMap.empty(), List.empty(), List.empty());
     static final Footprint DISK = new Footprint(true, HashMap.empty(), List.empty(), List.empty());
 
-    record Entry(String map, ByteKey key) {}
+    /** A key of a map. */
+    public record Entry(String map, ByteKey key) {}
 
     /** The kinds of items that an action adds to a queue. */
     public enum Kind {

@@ -9,12 +9,17 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MapAction extends Action {
     String map();
 
+    /** A write of one key, which returns {@link Result.Previous}. */
+    sealed interface OnKey extends MapAction {
+        byte[] key();
+    }
+
     /**
      * Puts a value if the condition holds. Returns {@link Result.Previous}.
      *
      * @param version the expected current version, for {@link Condition#VERSION}
      */
-    record Put(String map, byte[] key, byte[] value, Condition condition, long version) implements MapAction {
+    record Put(String map, byte[] key, byte[] value, Condition condition, long version) implements OnKey {
         @Override
         public long bytes() {
             return (long) key.length + value.length;
@@ -53,7 +58,12 @@ public sealed interface MapAction extends Action {
      *
      * @param ttlNanos from 1 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
-    record PutWithTtl(MapAction.Put put, long ttlNanos) implements MapAction {
+    record PutWithTtl(MapAction.Put put, long ttlNanos) implements OnKey {
+        @Override
+        public byte[] key() {
+            return put.key();
+        }
+
         @Override
         public String map() {
             return put.map();
@@ -121,7 +131,7 @@ public sealed interface MapAction extends Action {
      *
      * @param version the expected current version, or null for any
      */
-    record Remove(String map, byte[] key, @Nullable Long version) implements MapAction {
+    record Remove(String map, byte[] key, @Nullable Long version) implements OnKey {
         @Override
         public long bytes() {
             return key.length;
@@ -198,7 +208,12 @@ public sealed interface MapAction extends Action {
      * @param ttlNanos 0 for the map's default
      * @param keep whether an existing entry keeps its deadline
      */
-    record PutWithExpiry(MapAction.Put put, long ttlNanos, boolean keep) implements MapAction {
+    record PutWithExpiry(MapAction.Put put, long ttlNanos, boolean keep) implements OnKey {
+        @Override
+        public byte[] key() {
+            return put.key();
+        }
+
         @Override
         public String map() {
             return put.map();

@@ -108,6 +108,9 @@ public sealed interface Query {
      * @param after last key of the previous page, or null for the first page
      */
     record MapPage(String map, byte @Nullable [] after, int max) implements OnMap {
+        /** A page ends with the entry that brings its keys and values to this size. Iterators of all releases take a smaller page for the last. */
+        public static final int FULL_BYTES = 1 << 20;
+
         @Override
         public long bytes() {
             return after == null ? 0 : after.length;

@@ -34,7 +34,7 @@ public final class ResultCodec {
         } else if (result instanceof Result.Failed failed) {
             out.u8(FAILED);
             out.u8(failed.reason().code());
-            out.string(failed.message());
+            out.message(failed.message());
         } else if (result instanceof Result.MapCreated created) {
             out.u8(MAP_CREATED);
             out.varint(created.keyLevel());
@@ -97,6 +97,11 @@ public final class ResultCodec {
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };
+    }
+
+    /** The length of a result's encoding. */
+    public static int size(Result result) {
+        return ByteWriter.size(out -> write(out, result));
     }
 
     private static void writeOffered(ByteWriter out, Result.Offered offered) {

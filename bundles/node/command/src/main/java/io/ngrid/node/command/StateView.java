@@ -4,7 +4,7 @@ import java.util.UUID;
 
 /** The facts about the replicated state that an action needs to compute its {@link Footprint}. */
 public interface StateView {
-    /** A state without queues, maps and producers. No action is a duplicate in it, so footprints in queues are at their largest. */
+    /** A state without queues, maps and producers. No action is a duplicate in it, and each put adds its value, so footprints are at their largest. */
     StateView BLANK = new StateView() {
         @Override
         public boolean isDeadLetterQueue(String queue) {
@@ -18,12 +18,12 @@ public interface StateView {
 
         @Override
         public boolean conditionHolds(MapAction.Put put) {
-            return false;
+            return true;
         }
 
         @Override
         public long growth(String map, byte[] key, byte[] value) {
-            return 0;
+            return value.length;
         }
 
         @Override

@@ -247,12 +247,12 @@ public final class ClientCodec {
         } else if (response instanceof Response.NotExecuted rejected) {
             writeHeader(out, NOT_EXECUTED, rejected.session(), rejected.sequence());
             out.u8(rejected.reason().code());
-            out.string(rejected.message());
+            out.message(rejected.message());
         } else if (response instanceof Response.NotAnswered rejected) {
             out.u8(NOT_ANSWERED);
             out.varint(rejected.read());
             out.u8(rejected.reason().code());
-            out.string(rejected.message());
+            out.message(rejected.message());
         } else {
             throw new IllegalStateException("no encoding for " + response.getClass());
         }

@@ -43,6 +43,11 @@ public sealed interface Request {
      */
     record Write(UUID session, long sequence, long floor, List<Long> closed, boolean resent, long wake, Action action)
             implements Request {
+        /** The size with which an action counts in a window or a batch. Unlike {@link #bytes}, it is never less than its encoding. */
+        public static long sizeOf(Action action) {
+            return Math.max(OVERHEAD_BYTES + action.bytes(), action.encodedBytes());
+        }
+
         @Override
         public long bytes() {
             return OVERHEAD_BYTES + action.bytes();

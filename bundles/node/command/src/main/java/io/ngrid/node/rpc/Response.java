@@ -37,7 +37,7 @@ public sealed interface Response {
     /** A poll was served as a read and found the queue empty. Valid only if the poll was sent exactly once [L1]. */
     record ReadEmpty(UUID session, long sequence) implements Response {}
 
-    /** The operation was already settled, so its outcome is unknown. */
+    /** The outcome is unknown, because the operation was already settled or its result cannot be sent. */
     record Settled(UUID session, long sequence) implements Response {}
 
     /**

@@ -16,8 +16,8 @@ import java.util.function.IntPredicate;
  * A write that is resent or was triggered by a wake is sent alone. Event loop only.
  */
 public final class WriteBatcher {
-    static final long MAX_BYTES = 256 << 10;
 
+    private final long maxBytes;
     private final IntPredicate hasLevel;
     private final Consumer<Request> out;
     private final List<Request.Write> buffered = new ArrayList<>();
@@ -29,7 +29,8 @@ public final class WriteBatcher {
      *
      * @param hasLevel whether the cluster has reached a feature level
      */
-    public WriteBatcher(IntPredicate hasLevel, Consumer<Request> out) {
+    public WriteBatcher(SizeLimits limits, IntPredicate hasLevel, Consumer<Request> out) {
+        this.maxBytes = limits.batchBytes();
         this.hasLevel = hasLevel;
         this.out = out;
     }
@@ -41,14 +42,15 @@ public final class WriteBatcher {
                 && write.wake() == 0
                 && write.action().isBatchable()
                 && hasLevel.test(FeatureLevel.BATCHES)) {
-            if (!fits(write)) {
+            long size = Request.Write.sizeOf(write.action());
+            if (!fits(write, size)) {
                 flush();
             }
             if (write.action() instanceof MapAction.Put put) {
                 putKeys.add(ByteBuffer.wrap(put.key()));
             }
             buffered.add(write);
-            bytes += write.bytes();
+            bytes += size;
         } else {
             flush();
             out.accept(request);
@@ -59,21 +61,21 @@ public final class WriteBatcher {
      * An entry may put a key only once: the version of a value is the entry's index, and two values must not share a
      * version.
      */
-    private boolean fits(Request.Write write) {
+    private boolean fits(Request.Write write, long size) {
         if (buffered.isEmpty()) {
             return true;
         }
         Request.Write last = buffered.get(buffered.size() - 1);
         return last.sequence() + 1 == write.sequence()
                 && last.session().equals(write.session())
-                && bytes + write.bytes() <= MAX_BYTES
+                && bytes + size <= maxBytes
                 && !(write.action() instanceof MapAction.Put put && putKeys.contains(ByteBuffer.wrap(put.key())));
     }
 
     public void flush() {
         if (!buffered.isEmpty()) {
             boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= ClientRequest.LARGE_BYTES
-                    && bytes <= MAX_BYTES
+                    && bytes <= maxBytes
                     && hasLevel.test(FeatureLevel.SHARED_BATCHES);
             Request next = buffered.size() == 1 && !shared ? buffered.get(0) : Request.Batch.of(buffered, shared);
             discard();

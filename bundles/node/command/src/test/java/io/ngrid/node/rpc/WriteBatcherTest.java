@@ -20,7 +20,7 @@ class WriteBatcherTest {
 
     private final List<Request> sent = new ArrayList<>();
     private int level = FeatureLevel.LATEST;
-    private final WriteBatcher batches = new WriteBatcher(needed -> level >= needed, sent::add);
+    private final WriteBatcher batches = new WriteBatcher(SizeLimits.DEFAULT, needed -> level >= needed, sent::add);
     private long sequence;
 
     private Request.Write send(Action action, boolean resent, long wake) {

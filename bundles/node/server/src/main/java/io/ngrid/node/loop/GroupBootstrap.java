@@ -6,6 +6,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.node.loop.group.MemoryBudget;
 import io.ngrid.node.loop.group.Timekeeper;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
@@ -212,7 +213,7 @@ public record GroupBootstrap(
                 ConfiguredPeers.hasRemote(config));
     }
 
-    public ReplicationOptions replicationOptions(Member self, NGridConfig config) {
+    public ReplicationOptions replicationOptions(Member self, NGridConfig config, SizeLimits limits) {
         ChangeLog log = group.log();
         long last = log.last().index();
         long time = last == 0 || last < log.firstIndex()
@@ -225,9 +226,9 @@ public record GroupBootstrap(
                 state.appliedIndex(),
                 time,
                 log.flushedIndex(),
-                ReplicationOptions.DEFAULT_MAX_BATCH_BYTES,
-                ReplicationOptions.DEFAULT_MAX_IN_FLIGHT_BYTES,
-                config.electionCatchupMax(),
+                limits.scaled(ReplicationOptions.DEFAULT_MAX_BATCH_BYTES),
+                limits.scaled(ReplicationOptions.DEFAULT_MAX_IN_FLIGHT_BYTES),
+                limits.scaled(config.electionCatchupMax()),
                 config.replicationLagMax(),
                 STALLED_VOTER_TIMEOUTS * config.electionTimeout().toNanos(),
                 config.electionTimeout().toNanos());

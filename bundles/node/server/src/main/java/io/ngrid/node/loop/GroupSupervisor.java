@@ -186,10 +186,16 @@ final class GroupSupervisor implements GroupHost {
                     self,
                     store,
                     dependencies.election().create(bootstrap.electionOptions(self, config), dependencies.random(), now),
-                    dependencies.replication().create(bootstrap.replicationOptions(self, config), store.log(), now),
+                    dependencies
+                            .replication()
+                            .create(
+                                    bootstrap.replicationOptions(self, config, dependencies.limits()),
+                                    store.log(),
+                                    now),
                     bootstrap.state(),
                     lanes,
                     config,
+                    dependencies.limits(),
                     this,
                     node.link(),
                     dependencies.random()::nextLong,

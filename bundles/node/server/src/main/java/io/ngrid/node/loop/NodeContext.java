@@ -103,7 +103,12 @@ final class NodeContext implements ProxyLink.Host {
             throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
         }
         identity.opened(storage.identity());
-        link = new ProxyLink(this, connections, callback, storage.identity().start());
+        link = new ProxyLink(
+                this,
+                dependencies.limits(),
+                connections,
+                callback,
+                storage.identity().start());
     }
 
     void openTransport(PeerDispatcher listener) {
@@ -116,8 +121,8 @@ final class NodeContext implements ProxyLink.Host {
                 config.peers(),
                 identity::get,
                 config.electionTimeout().toNanos(),
-                TransportOptions.DEFAULT_MAX_FRAME_BYTES,
-                TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES,
+                dependencies.limits().frameBytes(),
+                dependencies.limits().outboundBytes(),
                 config.tls(),
                 config.insecure());
         Transport created = dependencies.transport().create(options, listener);

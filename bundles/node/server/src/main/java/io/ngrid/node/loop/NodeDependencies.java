@@ -1,6 +1,7 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.node.loop.lanes.Lanes;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
@@ -23,6 +24,7 @@ import java.util.random.RandomGenerator;
  * @param random the source of random numbers, used on the event loop only
  * @param knownLevel the highest {@link FeatureLevel} that the node supports
  * @param wallClock the wall clock, used only to estimate downtime [T3]
+ * @param limits the sizes of messages and buffers, which must be equal on all nodes
  */
 public record NodeDependencies(
         TransportFactory transport,
@@ -33,7 +35,21 @@ public record NodeDependencies(
         Lanes lanes,
         RandomGenerator random,
         int knownLevel,
-        InstantSource wallClock) {
+        InstantSource wallClock,
+        SizeLimits limits) {
+    /** Uses the default size limits. */
+    public NodeDependencies(
+            TransportFactory transport,
+            ElectionFactory election,
+            ReplicationFactory replication,
+            StorageFactory storage,
+            DiskSource disk,
+            Lanes lanes,
+            RandomGenerator random,
+            int knownLevel,
+            InstantSource wallClock) {
+        this(transport, election, replication, storage, disk, lanes, random, knownLevel, wallClock, SizeLimits.DEFAULT);
+    }
 
     /** Uses the system's wall clock, and supports all feature levels of this version. */
     public NodeDependencies(

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.SizeLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * buffer [R7], or to be batched into one message. Event loop only.
  */
 final class Outbox {
-    /** Maximum total size of the bodies in one batch. */
-    static final int MAX_JOINED_BYTES = 64 << 10;
 
     /** A queued body. It is encoded lazily, and only once. */
     private static final class Item {
@@ -40,6 +39,7 @@ final class Outbox {
         }
     }
 
+    private final int maxJoinedBytes;
     private final Predicate<byte[]> connection;
     private Deque<Item> queue = new ArrayDeque<>();
 
@@ -51,7 +51,8 @@ final class Outbox {
      *
      * @param connection sends a body, or returns false if its buffer is full
      */
-    Outbox(Predicate<byte[]> connection) {
+    Outbox(SizeLimits limits, Predicate<byte[]> connection) {
+        this.maxJoinedBytes = limits.joinedBytes();
         this.connection = connection;
     }
 
@@ -94,7 +95,7 @@ final class Outbox {
         Item first = queue.remove();
         List<byte[]> bodies = new ArrayList<>(List.of(first.body()));
         List<Runnable> accepted = new ArrayList<>(List.of(first.accepted));
-        int remainingBytes = MAX_JOINED_BYTES - first.body().length;
+        int remainingBytes = maxJoinedBytes - first.body().length;
         while (bodies.size() < ClientCodec.MAX_JOINED && nextFits(remainingBytes)) {
             Item next = queue.remove();
             bodies.add(next.body());

@@ -10,6 +10,7 @@ import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.rpc.WriteBatcher;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
@@ -51,25 +52,28 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     }
 
     private final Host node;
+    private final SizeLimits limits;
     private final Connections connections;
     private final CompletionQueue completions;
     private final ClientProxy proxy;
     private final WriteBatcher batches;
     private Deque<Runnable> local = new ArrayDeque<>();
     private final Map<Member, Outbox> responses = new LinkedHashMap<>();
-    private final Outbox requests = new Outbox(this::sendToLeader);
+    private final Outbox requests;
     private @Nullable NodeId leader;
     private long epoch = -1;
     private long generation;
     private String unavailableReason = "";
     private boolean outOfService;
 
-    ProxyLink(Host node, Connections connections, Lane callback, long start) {
+    ProxyLink(Host node, SizeLimits limits, Connections connections, Lane callback, long start) {
+        this.limits = limits;
+        this.requests = new Outbox(limits, this::sendToLeader);
         this.connections = connections;
         this.node = node;
         this.completions = new CompletionQueue(callback);
-        this.batches = new WriteBatcher(this::hasLevel, this::sendNow);
-        this.proxy = new ClientProxy(node.newUuid(), start, this, node.now());
+        this.batches = new WriteBatcher(limits, this::hasLevel, this::sendNow);
+        this.proxy = new ClientProxy(node.newUuid(), start, limits, this, node.now());
     }
 
     ClientProxy proxy() {
@@ -192,8 +196,8 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         } else if (isReachable(to)) {
             boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
             responses
-                    .computeIfAbsent(to, member -> new Outbox(body -> sendTo(member, body)))
-                    .send(() -> ClientCodec.encode(response), batchable, accepted);
+                    .computeIfAbsent(to, member -> new Outbox(limits, body -> sendTo(member, body)))
+                    .send(() -> ResponseEncoder.encode(response, limits), batchable, accepted);
         } else {
             accepted.run(); // the proxy will retry, here or at another leader
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.SizeLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class OutboxTest {
     private final List<List<Long>> messages = new ArrayList<>();
     private final List<Long> accepted = new ArrayList<>();
-    private final Outbox outbox = new Outbox(this::transmit);
+    private final Outbox outbox = new Outbox(SizeLimits.DEFAULT, this::transmit);
     private boolean writable = true;
     private long sent;
 
@@ -45,9 +46,9 @@ class OutboxTest {
     @Test
     void limitsBatchSizeInBytes() {
         for (int i = 0; i < 3; i++) {
-            send(Outbox.MAX_JOINED_BYTES / 3, true);
+            send(SizeLimits.DEFAULT.joinedBytes() / 3, true);
         }
-        send(Outbox.MAX_JOINED_BYTES, true);
+        send(SizeLimits.DEFAULT.joinedBytes(), true);
         send(1, true);
         outbox.flush();
 

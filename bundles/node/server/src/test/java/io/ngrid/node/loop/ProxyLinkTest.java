@@ -11,6 +11,7 @@ import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
@@ -32,7 +33,7 @@ class ProxyLinkTest {
 
     private final FakeTransport transport = new FakeTransport();
     private final FakeNode node = new FakeNode();
-    private final ProxyLink link = new ProxyLink(node, node.connections, new StoppedLane(), 1);
+    private final ProxyLink link = new ProxyLink(node, SizeLimits.DEFAULT, node.connections, new StoppedLane(), 1);
     private final List<Integer> accepted = new ArrayList<>();
 
     ProxyLinkTest() {

@@ -293,7 +293,12 @@ public record GridState(
 
     /** Evaluates a query. The byte arrays in the answer belong to the state and must not be modified. It may have {@link PendingReasons}. */
     public Answer query(Query query) {
-        return QueryEvaluator.answer(this, query);
+        return query(query, Query.MapPage.FULL_BYTES);
+    }
+
+    /** Like {@link #query(Query)}, with another size for the pages of maps. */
+    public Answer query(Query query, int pageBytes) {
+        return QueryEvaluator.answer(this, query, pageBytes);
     }
 
     /** Whether a sequence is below the floor, closed or executed. False for an unknown session. */

@@ -21,17 +21,14 @@ final class QueryEvaluator {
     /** Upper bound on the elements or entries in one answer. */
     static final int MAX_ANSWER = 10_000;
 
-    /** A page ends with the entry that brings its keys and values to this size. */
-    static final int PAGE_BYTES = 1 << 20;
-
     private QueryEvaluator() {}
 
-    static Answer answer(GridState state, Query query) {
+    static Answer answer(GridState state, Query query, int pageBytes) {
         if (query instanceof Query.OnMap onMap) {
             MapState map = state.map(onMap.map());
             return map == null
                     ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(onMap.map()))
-                    : answer(map, query);
+                    : answer(map, query, pageBytes);
         }
         String name = ((Query.OnQueue) query).queue();
         QueueState queue = state.queue(name);
@@ -40,12 +37,14 @@ final class QueryEvaluator {
                 : answer(state, queue, query);
     }
 
-    private static Answer answer(MapState map, Query query) {
+    private static Answer answer(MapState map, Query query, int pageBytes) {
         if (query instanceof Query.Get get) {
             StoredValue value = map.entries().get(new ByteKey(get.key()));
             return value == null ? new Answer.Value(null, 0) : new Answer.Value(value.value(), value.version());
         }
-        return query instanceof Query.MapSize ? new Answer.Count(map.size()) : page(map, (Query.MapPage) query);
+        return query instanceof Query.MapSize
+                ? new Answer.Count(map.size())
+                : page(map, (Query.MapPage) query, pageBytes);
     }
 
     private static Answer answer(GridState state, QueueState queue, Query query) {
@@ -101,7 +100,7 @@ final class QueryEvaluator {
                 queue.inDeliveryOrderAfter(browse.priority(), browse.sequence(), Math.min(browse.max(), MAX_ANSWER)));
     }
 
-    private static Answer page(MapState map, Query.MapPage page) {
+    private static Answer page(MapState map, Query.MapPage page, int pageBytes) {
         if (page.max() < 1) {
             return invalid("a page of " + page.max() + " entries");
         }
@@ -112,7 +111,7 @@ final class QueryEvaluator {
         List<byte[]> values = new ArrayList<>();
         List<Long> versions = new ArrayList<>();
         long bytes = 0;
-        while (entries.hasNext() && keys.size() < Math.min(page.max(), MAX_ANSWER) && bytes < PAGE_BYTES) {
+        while (entries.hasNext() && keys.size() < Math.min(page.max(), MAX_ANSWER) && bytes < pageBytes) {
             Map.Entry<ByteKey, StoredValue> entry = entries.next();
             keys.add(entry.getKey().bytes());
             values.add(entry.getValue().value());

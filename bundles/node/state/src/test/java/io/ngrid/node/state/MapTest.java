@@ -118,7 +118,7 @@ class MapTest {
 
     @Test
     void aPageIsBoundedInBytesButMakesProgress() {
-        byte[] large = new byte[QueryEvaluator.PAGE_BYTES];
+        byte[] large = new byte[Query.MapPage.FULL_BYTES];
         grid.run(new MapAction.Put("m", bytes("a"), large, Condition.ALWAYS, 0));
         grid.run(new MapAction.Put("m", bytes("b"), large, Condition.ALWAYS, 0));
         assertThat(page(null, 10).keys()).hasSize(1);

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
     private static final int PAGE = 1_000;
 
-    /** No version of the leader cuts a page short before it reaches this size. */
-    private static final long PAGE_BYTES = 1 << 20;
-
     /** An entry in its stored form. The stored key bytes are reused, because a decoded key may encode differently. */
     static final class StoredEntry {
         final byte[] key;
@@ -57,7 +54,7 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
         for (int i = 0; i < page.keys().size(); i++) {
             bytes += page.keys().get(i).length + page.values().get(i).length;
         }
-        return page.keys().size() == PAGE || bytes >= PAGE_BYTES;
+        return page.keys().size() == PAGE || bytes >= Query.MapPage.FULL_BYTES;
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +58,10 @@ public final class ClientProxy {
     }
 
     private final Out out;
+    private final int maxCallBytes;
     private final LeaderConnection connection = new LeaderConnection();
     private final WaitingCalls waiting = new WaitingCalls();
-    private final ReadPipeline reads = new ReadPipeline(this::sendRead);
+    private final ReadPipeline reads;
     private final WritePipeline writes;
     private final SessionHandshake handshake;
     private final CallBatcher batcher;
@@ -76,10 +78,12 @@ public final class ClientProxy {
      * @param session the random ID of the first session
      * @param start the node's start number
      */
-    public ClientProxy(UUID session, long start, Out out, long nowNanos) {
+    public ClientProxy(UUID session, long start, SizeLimits limits, Out out, long nowNanos) {
         this.out = out;
+        maxCallBytes = limits.encodedCallBytes();
         now = nowNanos;
-        writes = new WritePipeline(session, out::send);
+        reads = new ReadPipeline(limits.windowBytes(), this::sendRead);
+        writes = new WritePipeline(session, limits.windowBytes(), out::send);
         handshake = new SessionHandshake(start, out::send);
         batcher = new CallBatcher(nowNanos);
         completer = new CallCompleter(
@@ -107,6 +111,12 @@ public final class ClientProxy {
             completer.reject(call, new NodeClosedException("not executed: the node is closed"));
         } else if (outOfServiceReason != null) {
             completer.reject(call, outOfServiceError());
+        } else if (call.bytes() > maxCallBytes) {
+            completer.reject(
+                    call,
+                    new IllegalArgumentException("a call of " + call.bytes()
+                            + " bytes, including its names and settings, exceeds the limit of " + maxCallBytes
+                            + " bytes: split it into smaller calls"));
         } else if (call instanceof PendingWrite turn && turn.turnOnly) {
             completer.track(turn);
             startWaiting(turn);
@@ -310,7 +320,10 @@ public final class ClientProxy {
             PendingWrite write = writes.inFlight(settled.session(), settled.sequence());
             if (write != null) {
                 completer.fail(
-                        write, new OutcomeUnknownException("outcome unknown: the cluster had settled it before"), now);
+                        write,
+                        new OutcomeUnknownException(
+                                "outcome unknown: the leader could not return the result; see its log"),
+                        now);
             }
         } else if (response instanceof Response.Gap gap) {
             if (writes.inFlight(gap.session(), gap.sequence()) != null && gap.from() <= gap.sequence()) {

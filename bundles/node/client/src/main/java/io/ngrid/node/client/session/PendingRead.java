@@ -1,7 +1,9 @@
 package io.ngrid.node.client.session;
 
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueryCodec;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A read that has not completed. */
 public final class PendingRead extends PendingCall<GridClient.ReadResult> {
     final Query query;
+    private final long bytes;
 
     boolean sent;
     /** Whether the leader has rejected it, so that it must be resent. */
@@ -22,10 +25,13 @@ public final class PendingRead extends PendingCall<GridClient.ReadResult> {
     PendingRead(Query query, long startNanos, long timeoutNanos, Owner owner) {
         super(startNanos, timeoutNanos, owner);
         this.query = query;
+        // A query that cannot be encoded fails here, on the calling thread, instead of on the event loop.
+        this.bytes =
+                Math.max(Request.OVERHEAD_BYTES + query.bytes(), ByteWriter.size(out -> QueryCodec.write(out, query)));
     }
 
     @Override
     long bytes() {
-        return Request.OVERHEAD_BYTES + query.bytes();
+        return bytes;
     }
 }

@@ -80,7 +80,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         // Leased elements can be returned to their queue, but polled ones cannot.
         this.parts = new BodyAssembler(
                 action instanceof DeliveryAction.Leasing ? GridClient.MAX_RECEIVE_BYTES : Long.MAX_VALUE);
-        this.bytes = Request.OVERHEAD_BYTES + action.bytes();
+        this.bytes = Request.Write.sizeOf(action);
     }
 
     /** Creates a call that completes with {@code Flag(true)} when the leader wakes it for room in a queue. */

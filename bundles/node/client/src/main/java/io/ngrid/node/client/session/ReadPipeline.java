@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadPipeline {
     static final int MAX_IN_FLIGHT = 1_024;
-    static final long MAX_BYTES = 8 << 20;
 
     /** Sends a read in the current session. */
     interface Sender {
         void send(PendingRead read, long after);
     }
 
+    private final long maxBytes;
     private final Sender sender;
     private final TreeMap<Long, PendingRead> queue = new TreeMap<>();
     private final TreeMap<Long, PendingRead> inFlight = new TreeMap<>();
@@ -25,7 +25,8 @@ final class ReadPipeline {
     private long bytes; // of the reads in flight
     private long queuedBytes;
 
-    ReadPipeline(Sender sender) {
+    ReadPipeline(long maxBytes, Sender sender) {
+        this.maxBytes = maxBytes;
         this.sender = sender;
     }
 
@@ -51,7 +52,7 @@ final class ReadPipeline {
 
     /** Whether another read may be sent. One that exceeds the byte limit is sent alone. */
     private boolean admits(PendingRead read) {
-        return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= MAX_BYTES);
+        return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
     }
 
     int queuedCount() {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** The sequence window of a session: the writes in flight, and the settled sequences above the floor [S1]. */
 final class SequenceWindow {
     static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
-    static final long MAX_BYTES = 8 << 20;
+
+    private final long maxBytes;
 
     /** A ring buffer indexed by sequence. The slot of a settled sequence is null. */
     private final @Nullable PendingWrite[] inFlight = new PendingWrite[MAX_OPERATIONS];
@@ -22,13 +23,17 @@ final class SequenceWindow {
     /** Cached, because every request includes the list. */
     private @Nullable List<Long> closed;
 
+    SequenceWindow(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
     private static int slot(long sequence) {
         return (int) (sequence % MAX_OPERATIONS);
     }
 
     /** Whether another write may be sent. One that exceeds the byte limit is sent alone. */
     boolean admits(PendingWrite write) {
-        return next - floor < MAX_OPERATIONS && (size == 0 || bytes + write.bytes() <= MAX_BYTES);
+        return next - floor < MAX_OPERATIONS && (size == 0 || bytes + write.bytes() <= maxBytes);
     }
 
     void add(PendingWrite write) {

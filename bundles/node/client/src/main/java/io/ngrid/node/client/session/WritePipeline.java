@@ -14,15 +14,18 @@ import org.jspecify.annotations.Nullable;
  * write keeps its sequence until it is settled [S3].
  */
 final class WritePipeline {
+    private final long windowBytes;
     private final Consumer<Request> out;
     private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
     private long queuedBytes;
     private UUID session;
-    private SequenceWindow window = new SequenceWindow();
+    private SequenceWindow window;
     private int resendCount; // writes in flight that must be resent
 
-    WritePipeline(UUID session, Consumer<Request> out) {
+    WritePipeline(UUID session, long windowBytes, Consumer<Request> out) {
+        this.windowBytes = windowBytes;
+        this.window = new SequenceWindow(windowBytes);
         this.session = session;
         this.out = out;
     }
@@ -41,7 +44,7 @@ final class WritePipeline {
             throw new IllegalStateException(
                     "session " + session + " ends with " + window.size() + " operations in flight");
         }
-        window = new SequenceWindow(); // first, because it can run out of memory
+        window = new SequenceWindow(windowBytes); // first, because it can run out of memory
         session = newSession;
         resendTimer.reset();
     }

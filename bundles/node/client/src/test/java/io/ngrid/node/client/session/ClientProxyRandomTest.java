@@ -12,6 +12,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.SizeLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,7 +84,7 @@ class ClientProxyRandomTest {
             threads = 1 + random.nextInt(40);
             now = random.nextBoolean() ? Long.MAX_VALUE - 3_000 * MILLI : random.nextLong();
             sessions.add(new UUID(1, 1));
-            proxy = new ClientProxy(sessions.get(0), 1, this, now);
+            proxy = new ClientProxy(sessions.get(0), 1, SizeLimits.DEFAULT, this, now);
         }
 
         void play() {

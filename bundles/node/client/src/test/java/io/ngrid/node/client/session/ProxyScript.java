@@ -13,6 +13,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ final class ProxyScript implements ClientProxy.Out {
     private int sessions = 1;
     private long now = START;
     private long epoch;
-    final ClientProxy proxy = new ClientProxy(session(1), 5, this, START);
+    final ClientProxy proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, this, START);
 
     static UUID session(int number) {
         return new UUID(0, number);

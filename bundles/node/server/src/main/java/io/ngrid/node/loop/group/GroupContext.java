@@ -6,6 +6,7 @@ import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.Group;
 
@@ -17,6 +18,7 @@ import io.ngrid.spi.storage.Group;
 record GroupContext(
         Member self,
         NGridConfig config,
+        SizeLimits limits,
         Group store,
         GroupLanes lanes,
         GroupHost host,

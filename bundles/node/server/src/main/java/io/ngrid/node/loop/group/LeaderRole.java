@@ -46,6 +46,7 @@ final class LeaderRole implements LeaderRequests.Log {
         long timeoutNanos = config.electionTimeout().toNanos();
         snapshots = new SnapshotSender(
                 epoch,
+                context.limits(),
                 context.store().checkpoints(),
                 context.lanes(),
                 timeoutNanos,
@@ -56,7 +57,8 @@ final class LeaderRole implements LeaderRequests.Log {
                 lastIndex() + 1,
                 timeoutNanos,
                 new LeaderSessions(context.self(), config.sessionTimeout().toNanos(), now),
-                RequestLimiter.withDefaults(),
+                context.limits(),
+                RequestLimiter.of(context.limits()),
                 new MemoryLimits(config.mapsMemoryMax(), context.memory().budget()),
                 context.applier().state(),
                 this,

@@ -15,6 +15,7 @@ import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.NotLeaderResponder;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
@@ -82,6 +83,7 @@ public final class ReplicatedGroup {
             GridState initial,
             GuardedLanes laneSource,
             NGridConfig config,
+            SizeLimits limits,
             GroupHost host,
             LeaderRequests.Out clients,
             LongSupplier random,
@@ -117,8 +119,8 @@ public final class ReplicatedGroup {
         try {
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(
-                    self, config, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, memory,
-                    clients);
+                    self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader,
+                    memory, clients);
             time = new Timekeeper(context, state, replicationCore, timeOptions);
             host.configured(configuration);
         } catch (RuntimeException e) {

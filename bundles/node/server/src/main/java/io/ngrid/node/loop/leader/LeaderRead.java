@@ -21,6 +21,9 @@ final class LeaderRead {
     /** Assigned by the leader, in arrival order. */
     long number;
 
+    /** Whether it has been answered. Sending a response can resume reads that an outer loop has yet to visit. */
+    boolean answered;
+
     /** The read index; -1 until confirmed. */
     long index = -1;
 

@@ -10,6 +10,7 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
@@ -106,6 +107,7 @@ public final class LeaderRequests {
             long noOpIndex,
             long wakeLifetimeNanos,
             LeaderSessions sessions,
+            SizeLimits limits,
             RequestLimiter limiter,
             MemoryLimits memory,
             GridState initialState,
@@ -118,7 +120,7 @@ public final class LeaderRequests {
         this.state = initialState;
         this.log = log;
         this.out = out;
-        responses = new ResponseSender(out, bodies, new ResponseSender.ResultRetention() {
+        responses = new ResponseSender(limits, out, bodies, new ResponseSender.ResultRetention() {
             @Override
             public boolean isAwaited(UUID session, long sequence) {
                 return !ended && state.hasResult(session, sequence);
@@ -133,8 +135,9 @@ public final class LeaderRequests {
         wakes = new WakeScheduler(wakeLifetimeNanos, out::respond);
         gate = new ProposalGate(log::room, () -> admission.isWindowFull(state), LAG_WAIT_FACTOR * wakeLifetimeNanos);
         proposals = new ProposalTracker(log, responses, limiter, admission, wakes);
-        reads = new LinearizableReads(log, responses, limiter, this::completePoll);
-        writes = new WriteSequencer(out, limiter, admission, gate, proposals, reads, wakes);
+        reads = new LinearizableReads(
+                log, responses, new AnswerBacklog(limits, this::resumeReads), limiter, this::completePoll);
+        writes = new WriteSequencer(limits, out, limiter, admission, gate, proposals, reads, wakes);
     }
 
     // ---- requests
@@ -205,6 +208,12 @@ public final class LeaderRequests {
         writes.completePoll(from, poll, session, state);
     }
 
+    private void resumeReads(Member node) {
+        if (!ended && suspension == null) {
+            reads.resume(node, state);
+        }
+    }
+
     private void reject(Member to, Request request, Rejection rejection) {
         if (request instanceof Request.Open open) {
             out.respond(to, rejection.toResponse(open.session(), 0));
@@ -243,6 +252,7 @@ public final class LeaderRequests {
     /** Called with each newly applied state, and the outcomes of the commands that led to it. */
     public void applied(GridState newState, List<Applier.AppliedCommand> outcomes, ChangedNames names, long now) {
         state = newState;
+        writes.applied(newState);
         names.queues().forEach(wakes::queueChanged);
         proposals.recordOutcomes(outcomes, now);
         if (!ready && state.appliedIndex() >= noOpIndex) {

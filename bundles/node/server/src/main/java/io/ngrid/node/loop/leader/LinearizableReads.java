@@ -28,6 +28,7 @@ final class LinearizableReads {
 
     private final LeaderRequests.Log log;
     private final ResponseSender responses;
+    private final AnswerBacklog backlog;
     private final RequestLimiter limiter;
     private final PollHandler pollHandler;
     private final Map<Long, LeaderRead> unconfirmed = new LinkedHashMap<>();
@@ -37,7 +38,12 @@ final class LinearizableReads {
     private long lastRequestedNumber;
 
     LinearizableReads(
-            LeaderRequests.Log log, ResponseSender responses, RequestLimiter limiter, PollHandler pollHandler) {
+            LeaderRequests.Log log,
+            ResponseSender responses,
+            AnswerBacklog backlog,
+            RequestLimiter limiter,
+            PollHandler pollHandler) {
+        this.backlog = backlog;
         this.log = log;
         this.responses = responses;
         this.limiter = limiter;
@@ -85,6 +91,15 @@ final class LinearizableReads {
         }
     }
 
+    /** Serves the reads of a node that have waited for its {@link AnswerBacklog}. Any response can cause this call, so it proposes nothing. */
+    void resume(Member node, GridState state) {
+        for (LeaderRead pending : List.copyOf(confirmed.values())) {
+            if (pending.from.equals(node) && pending.request instanceof Request.Read) {
+                tryServe(pending, state);
+            }
+        }
+    }
+
     void tryServe(LeaderRead pending, GridState state) {
         if (pending.index > state.appliedIndex()) {
             return;
@@ -94,11 +109,15 @@ final class LinearizableReads {
                 removeNumber(pending.number);
                 pollHandler.completePoll(pending.from, poll, pending.session);
             }
-        } else if (pending.request instanceof Request.Read read && seesEarlierWrites(read, state)) {
+        } else if (pending.request instanceof Request.Read read
+                && !pending.answered
+                && !backlog.isFull(pending.from)
+                && seesEarlierWrites(read, state)) {
             remove(pending, read);
+            pending.answered = true;
             Query query = read.query();
             GridState current = query.isTimeDependent() ? state.at(log.time()) : state;
-            responses.answer(pending.from, read, current, pending.index);
+            responses.answer(pending.from, read, current, pending.index, backlog);
         }
     }
 
@@ -113,6 +132,7 @@ final class LinearizableReads {
 
     /** Drops the reads of a node. Its proxy resends them when it reconnects. */
     void disconnected(Member member) {
+        backlog.disconnected(member);
         drop(pending -> pending.from.equals(member));
     }
 

@@ -52,6 +52,10 @@ public final class Proposal {
         this.payload = payload;
     }
 
+    boolean isApplied(long appliedIndex) {
+        return index > 0 && index <= appliedIndex;
+    }
+
     /** A proposal of the leader itself, which needs no response. */
     static Proposal internal(UUID session, byte[] payload) {
         return new Proposal(null, session, 0, 0, 0, 0, payload);

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.SizeLimits;
 
 /**
  * Limits the number and total size of the operations that a leader has accepted and not yet answered [R7]. Beyond the
@@ -8,8 +9,6 @@ import io.ngrid.node.rpc.Request;
  */
 public final class RequestLimiter {
     static final int MAX_OPERATIONS = 65_536;
-
-    static final long MAX_BYTES = 64L << 20;
 
     private final int maxOperations;
     private final long maxBytes;
@@ -21,8 +20,8 @@ public final class RequestLimiter {
         this.maxBytes = maxBytes;
     }
 
-    public static RequestLimiter withDefaults() {
-        return new RequestLimiter(MAX_OPERATIONS, MAX_BYTES);
+    public static RequestLimiter of(SizeLimits limits) {
+        return new RequestLimiter(MAX_OPERATIONS, limits.acceptedBytes());
     }
 
     /**

@@ -1,11 +1,14 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.client.Payloads;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.command.ResultCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.PendingReasons;
 import io.ngrid.spi.Member;
@@ -29,9 +32,6 @@ import org.slf4j.LoggerFactory;
 final class ResponseSender {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseSender.class);
 
-    /** Maximum size of the bodies in one response. The last element may exceed it. */
-    private static final long MAX_BODIES_BYTES = 4L << 20;
-
     /** Maximum number of responses with bodies, per node, that are being read or waiting for the send buffer. */
     private static final int MAX_ACTIVE = 4;
 
@@ -47,12 +47,14 @@ final class ResponseSender {
         }
     }
 
+    private final SizeLimits limits;
     private final LeaderRequests.Out out;
     private final ElementReader bodies;
     private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
 
-    ResponseSender(LeaderRequests.Out out, ElementReader bodies, ResultRetention retention) {
+    ResponseSender(SizeLimits limits, LeaderRequests.Out out, ElementReader bodies, ResultRetention retention) {
+        this.limits = limits;
         this.out = out;
         this.bodies = bodies;
         this.retention = retention;
@@ -90,10 +92,19 @@ final class ResponseSender {
         sendResults(to, session, first, run);
     }
 
+    /** Small requests can have large results, such as previous values, so these are split by their size. */
     private void sendResults(Member to, UUID session, long first, List<Outcome.Part> results) {
-        if (!results.isEmpty()) {
-            out.respond(to, new Response.Results(session, first, results));
+        long sequence = first;
+        for (List<Outcome.Part> chunk : Payloads.chunks(results, ResponseSender::sizeOf, limits.responseBytes())) {
+            out.respond(to, new Response.Results(session, sequence, chunk));
+            for (Outcome.Part part : chunk) {
+                sequence += part.count();
+            }
         }
+    }
+
+    private static long sizeOf(Outcome.Part part) {
+        return ResultCodec.size(((Outcome.Executed) part.outcome()).result());
     }
 
     private static boolean hasBodies(Result result) {
@@ -135,7 +146,7 @@ final class ResponseSender {
         bodies.read(
                 result.elementQueue(),
                 rest,
-                MAX_BODIES_BYTES,
+                limits.responseBytes(),
                 found -> {
                     if (found.size() < rest.size()) {
                         int next = from + found.size();
@@ -164,9 +175,10 @@ final class ResponseSender {
      * Answers a read from a state.
      *
      * @param index the commit index that was recorded for the read [L1]
+     * @param backlog counts the answer until the send buffer accepts it
      */
-    void answer(Member to, Request.Read read, GridState state, long index) {
-        Answer answer = state.query(read.query());
+    void answer(Member to, Request.Read read, GridState state, long index, AnswerBacklog backlog) {
+        Answer answer = state.query(read.query(), limits.pageBytes());
         PendingReasons reasons = PendingReasons.of(state, read.query(), answer);
         if (reasons != null) {
             enqueue(to, queue -> sendWithReasons(queue, read, reasons, index));
@@ -174,7 +186,7 @@ final class ResponseSender {
                 && !elements.sequences().isEmpty()) {
             enqueue(to, queue -> sendElements(queue, read, elements));
         } else {
-            out.respond(to, new Response.Answered(read.read(), answer, List.of(), index));
+            out.respond(to, new Response.Answered(read.read(), answer, List.of(), index), backlog.add(to, answer));
         }
     }
 
@@ -199,7 +211,7 @@ final class ResponseSender {
         bodies.read(
                 elements.queue(),
                 elements.sequences(),
-                MAX_BODIES_BYTES,
+                limits.responseBytes(),
                 found -> {
                     queue.respond(new Response.Answered(read.read(), elements.first(found.size()), found), () -> {});
                 },

@@ -39,13 +39,19 @@ final class SessionWrites {
     /** Whether a poll is being read. */
     boolean reading;
 
+    final RememberedResults results;
+
+    SessionWrites(RememberedResults results) {
+        this.results = results;
+    }
+
     /** Whether nothing is in progress for the session. */
     boolean isIdle(long appliedIndex) {
         return !reading && held.isEmpty() && isLastProposalApplied(appliedIndex);
     }
 
     boolean isLastProposalApplied(long appliedIndex) {
-        return lastProposal == null || (lastProposal.index > 0 && lastProposal.index <= appliedIndex);
+        return lastProposal == null || lastProposal.isApplied(appliedIndex);
     }
 
     /** Whether a read would keep the held writes waiting for a commit. They would then advance by only one poll per commit. */

@@ -4,9 +4,11 @@ import io.ngrid.api.DistributedTopic;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
@@ -27,6 +29,8 @@ final class WriteSequencer {
     private static final int MAX_BATCH_COPIES = 100_000;
 
     private final Map<UUID, SessionWrites> sessions = new HashMap<>();
+    private final SizeLimits limits;
+    private final ResultSizes resultSizes;
     private final LeaderRequests.Out out;
     private final RequestLimiter limiter;
     private final WriteAdmission admission;
@@ -36,6 +40,7 @@ final class WriteSequencer {
     private final WakeScheduler wakes;
 
     WriteSequencer(
+            SizeLimits limits,
             LeaderRequests.Out out,
             RequestLimiter limiter,
             WriteAdmission admission,
@@ -43,6 +48,8 @@ final class WriteSequencer {
             ProposalTracker proposals,
             LinearizableReads reads,
             WakeScheduler wakes) {
+        this.limits = limits;
+        this.resultSizes = new ResultSizes(limits);
         this.out = out;
         this.limiter = limiter;
         this.admission = admission;
@@ -53,7 +60,7 @@ final class WriteSequencer {
     }
 
     void write(Member from, Request.Write write, GridState state) {
-        SessionWrites session = session(write.session(), write.floor());
+        SessionWrites session = session(write.session(), write.floor(), state);
         if (write.sequence() <= session.readUpTo) { // the response was lost, so the poll takes effect now
             session.readUpTo = write.sequence() - 1;
         }
@@ -70,12 +77,16 @@ final class WriteSequencer {
      */
     void write(Member from, Request.Batch batch, GridState state) {
         Command.Batch command = batch.command();
-        SessionWrites session = session(command.session(), command.floor());
+        SessionWrites session = session(command.session(), command.floor(), state);
         boolean inOrder = !session.reading && command.first() > session.readUpTo;
         WriteCost cost = inOrder ? admittedCost(command, state) : null;
         if (cost == null || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
             batch.writes().forEach(write -> write(from, write, state));
         } else if (gate.admitOrQueue(from, batch)) {
+            if (!reserveResults(command, session.results, state)) {
+                batch.writes().forEach(write -> write(from, write, state));
+                return;
+            }
             byte[] payload = session.readEmpty.isEmpty()
                     ? batch.payload()
                     : CommandCodec.encode(command.with(List.copyOf(session.readEmpty)));
@@ -83,11 +94,46 @@ final class WriteSequencer {
                     from, command.session(), command.first(), batch.operations(), 0, batch.bytes(), payload);
             admission.proposed(session.lastProposal, cost);
             proposals.add(session.lastProposal);
+            for (Command.Step step : command.steps()) {
+                if (step instanceof Command.Single single) {
+                    resultSizes.proposed(single.action(), session.lastProposal);
+                }
+            }
             for (Command.Step step :
                     command.steps().subList(0, Math.min(command.steps().size(), ExpectedElements.MAX_OFFERS))) {
                 wakes.offered(session.lastProposal, step.action(0), step.count(), state);
             }
         }
+    }
+
+    /** Returns false if a write of a batch must be deferred. */
+    private boolean reserveResults(Command.Batch command, RememberedResults results, GridState state) {
+        results.settle(command.floor(), command.closed());
+        long sequence = command.first();
+        long largestPut = 0;
+        for (Command.Step step : command.steps()) {
+            long size = step instanceof Command.Single single
+                    ? resultSizes.expected(state, single.action(), largestPut)
+                    : 0;
+            if (step instanceof Command.Single single && single.action() instanceof MapAction.Put put) {
+                largestPut = Math.max(largestPut, put.value().length);
+            }
+            if (!results.tryAdd(sequence, size)) {
+                return false;
+            }
+            sequence += step.count();
+        }
+        return true;
+    }
+
+    /** Returns false if a write must be deferred. One that the state has settled adds no result, and its caller needs the stored one. */
+    private boolean reserveResult(Request.Write write, RememberedResults results, GridState state) {
+        results.settle(write.floor(), write.closed());
+        if (write.resent() && state.isSettled(write.session(), write.sequence())) {
+            results.add(write.sequence(), 0);
+            return true;
+        }
+        return results.tryAdd(write.sequence(), resultSizes.expected(state, write.action()));
     }
 
     /** The cost of a batch, or null if its writes must be checked one at a time. */
@@ -121,8 +167,13 @@ final class WriteSequencer {
         return rejection;
     }
 
-    private SessionWrites session(UUID id, long floor) {
-        SessionWrites session = sessions.computeIfAbsent(id, key -> new SessionWrites());
+    private SessionWrites session(UUID id, long floor, GridState state) {
+        SessionWrites session = sessions.get(id);
+        if (session == null) {
+            session = new SessionWrites(
+                    new RememberedResults(limits, state.sessions().get(id).getOrNull()));
+            sessions.put(id, session);
+        }
         session.advanceFloor(floor);
         return session;
     }
@@ -155,6 +206,11 @@ final class WriteSequencer {
         if (!gate.admitOrQueue(from, write)) {
             return;
         }
+        if (!reserveResult(write, session.results, state)) {
+            limiter.release(write);
+            reject(from, write, RememberedResults.FULL);
+            return;
+        }
         Command command = new Command.Execute(
                 write.session(),
                 write.sequence(),
@@ -167,6 +223,7 @@ final class WriteSequencer {
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
         admission.proposed(session.lastProposal, cost);
         proposals.add(session.lastProposal);
+        resultSizes.proposed(write.action(), session.lastProposal);
         wakes.offered(session.lastProposal, write.action(), 1, state);
     }
 
@@ -193,6 +250,10 @@ final class WriteSequencer {
             SessionWrites.Held next = session.held.remove();
             admit(next.from(), next.write(), session, state);
         }
+    }
+
+    void applied(GridState state) {
+        resultSizes.applied(state);
     }
 
     void removeClosedSessions(GridState state) {

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.loop.lanes.RetryTimer;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.SnapshotAck;
@@ -74,6 +75,7 @@ public final class SnapshotSender {
     }
 
     private final long epoch;
+    private final int chunkBytes;
     private final Checkpoints checkpoints;
     private final GroupLanes lanes;
     private final long retryNanos;
@@ -92,6 +94,7 @@ public final class SnapshotSender {
      */
     public SnapshotSender(
             long epoch,
+            SizeLimits limits,
             Checkpoints checkpoints,
             GroupLanes lanes,
             long retryNanos,
@@ -99,6 +102,7 @@ public final class SnapshotSender {
             BiConsumer<NodeId, SnapshotChunk> network,
             Consumer<ReplicationEvent> replication) {
         this.epoch = epoch;
+        this.chunkBytes = limits.scaled(CHUNK_BYTES);
         this.checkpoints = checkpoints;
         this.lanes = lanes;
         this.retryNanos = retryNanos;
@@ -383,7 +387,7 @@ public final class SnapshotSender {
         long position = transfer.sent;
         lanes.reader().execute(() -> {
             try {
-                byte[] bytes = snapshot.read(position, CHUNK_BYTES);
+                byte[] bytes = snapshot.read(position, chunkBytes);
                 lanes.loop().execute(() -> read(transfer, snapshot, position, bytes));
             } catch (UnfinishedException e) {
                 lanes.loop().execute(() -> {

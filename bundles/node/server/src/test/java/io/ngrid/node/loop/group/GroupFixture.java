@@ -11,6 +11,7 @@ import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
@@ -86,10 +87,12 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
                 self,
                 start.group(),
                 new CoreElectionFactory().create(start.electionOptions(self, config), new Random(1), now),
-                new CoreReplicationFactory().create(start.replicationOptions(self, config), log, now),
+                new CoreReplicationFactory()
+                        .create(start.replicationOptions(self, config, SizeLimits.DEFAULT), log, now),
                 GridState.EMPTY,
                 new GuardedLanes(manualLanes, loop),
                 config,
+                SizeLimits.DEFAULT,
                 this,
                 this,
                 () -> 1,

@@ -13,6 +13,7 @@ import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.rpc.WriteBatcher;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
@@ -77,7 +78,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     private long committed;
 
     LeaderScript() {
-        this(RequestLimiter.withDefaults());
+        this(RequestLimiter.of(SizeLimits.DEFAULT));
     }
 
     LeaderScript(RequestLimiter admission) {
@@ -98,6 +99,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
                 log.size(),
                 SECOND,
                 new LeaderSessions(SELF, SESSION_TIMEOUT, now),
+                SizeLimits.DEFAULT,
                 admission,
                 new MemoryLimits(MAPS_MAX, QueueBudget.UNLIMITED),
                 applier.state(),
@@ -108,7 +110,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
 
     /** A leader whose no-op has been applied. */
     static LeaderScript ready() {
-        return ready(RequestLimiter.withDefaults());
+        return ready(RequestLimiter.of(SizeLimits.DEFAULT));
     }
 
     /** A ready leader with the given limits. */
@@ -135,7 +137,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
 
     /** Sends writes as one batch request. */
     void writeBatch(long first, Action... actions) {
-        WriteBatcher batches = new WriteBatcher(level -> true, this::send);
+        WriteBatcher batches = new WriteBatcher(SizeLimits.DEFAULT, level -> true, this::send);
         for (int i = 0; i < actions.length; i++) {
             batches.send(new Request.Write(SESSION, first + i, 1, List.of(), false, 0, actions[i]));
         }

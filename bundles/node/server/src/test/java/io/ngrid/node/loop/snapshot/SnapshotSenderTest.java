@@ -8,6 +8,7 @@ import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
@@ -34,6 +35,7 @@ class SnapshotSenderTest {
     private final GroupLanes lanes = lanes();
     private final SnapshotSender sender = new SnapshotSender(
             2,
+            SizeLimits.DEFAULT,
             checkpoints(),
             lanes,
             TIMEOUT.toNanos(),

@@ -1,0 +1,54 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Encodes responses. As a last resort, it replaces one that cannot be sent with an error for its call, so that the node keeps serving [R7]. */
+final class ResponseEncoder {
+    private static final Logger LOG = LoggerFactory.getLogger(ResponseEncoder.class);
+
+    /** More than the transport adds to a body. */
+    private static final int FRAMING_BYTES = 128;
+
+    private ResponseEncoder() {}
+
+    static byte[] encode(Response response, SizeLimits limits) {
+        String problem;
+        try {
+            byte[] body = ClientCodec.encode(response);
+            if (body.length + FRAMING_BYTES <= limits.frameBytes()) {
+                return body;
+            }
+            problem = "it has " + body.length + " bytes, and a frame is limited to " + limits.frameBytes();
+        } catch (IllegalArgumentException e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        LOG.error(
+                "event=response_not_sent type={} reason=\"{}\"; only its call fails",
+                response.getClass().getSimpleName(),
+                problem);
+        return ClientCodec.encode(failure(response, problem));
+    }
+
+    /** A write has been applied, so its caller must not see it as not executed [S4]. */
+    private static Response failure(Response response, String problem) {
+        if (response instanceof Response.Answered answered) {
+            String message = "the leader cannot send the answer: " + problem + ". Request less, or call on the leader";
+            return new Response.Answered(
+                    answered.read(), new Answer.Failed(Result.Reason.BAD_COMMAND, message), List.of());
+        } else if (response instanceof Response.Executed executed) {
+            return new Response.Settled(executed.session(), executed.sequence());
+        } else if (response instanceof Response.Part part) {
+            return new Response.Settled(part.session(), part.sequence());
+        } else if (response instanceof Response.Results results) { // a result of this size is alone in its response
+            return new Response.Settled(results.session(), results.first());
+        }
+        throw new IllegalStateException("cannot send " + response.getClass() + ": " + problem);
+    }
+}

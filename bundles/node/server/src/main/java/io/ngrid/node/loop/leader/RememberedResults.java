@@ -1,0 +1,86 @@
+package io.ngrid.node.loop.leader;
+
+import io.ngrid.node.rpc.Rejection;
+import io.ngrid.node.rpc.Response.RejectReason;
+import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.node.state.session.SessionState;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the results that the state remembers for one session [R7]. A retry may need any of them, so none is dropped. Instead, the leader
+ * defers further writes until the proxy has settled earlier ones. Only large results count. Event loop only.
+ */
+final class RememberedResults {
+    static final Rejection FULL = new Rejection(
+            RejectReason.OVERLOADED,
+            "earlier writes of this node have large results that it has not received yet; keep fewer such calls in flight");
+
+    private final SizeLimits limits;
+
+    /** The size of each large result that is stored or will be, by sequence. */
+    private final TreeMap<Long, Long> sizes = new TreeMap<>();
+
+    /** The writes that the proxy must resend. A later write would only find a gap, so it is deferred too [S1]. */
+    private final TreeSet<Long> deferred = new TreeSet<>();
+
+    private long bytes;
+
+    /** @param session its state when this leader receives the first write, or null if it is not open */
+    RememberedResults(SizeLimits limits, @Nullable SessionState session) {
+        this.limits = limits;
+        if (session != null) {
+            session.results().runs().forEach(run -> add(run.first(), ResultSizes.of(run.result())));
+        }
+    }
+
+    /** Forgets the sequences that a request settles. */
+    void settle(long floor, List<Long> closed) {
+        if (sizes.isEmpty() && deferred.isEmpty()) {
+            return;
+        }
+        while (!sizes.isEmpty() && sizes.firstKey() < floor) {
+            forget(sizes.firstKey());
+        }
+        deferred.headSet(floor).clear();
+        closed.forEach(this::forget);
+    }
+
+    private void forget(Long sequence) {
+        Long size = sizes.remove(sequence);
+        bytes -= size == null ? 0 : size;
+        deferred.remove(sequence);
+    }
+
+    /** Counts the result of a write, or defers the write and returns false. Only lower sequences count, so the floor is never deferred. */
+    boolean tryAdd(long sequence, long size) {
+        if ((!deferred.isEmpty() && deferred.first() < sequence) || isFullBefore(sequence)) {
+            deferred.add(sequence);
+            return false;
+        }
+        add(sequence, size);
+        return true;
+    }
+
+    private boolean isFullBefore(long sequence) {
+        return bytes >= limits.rememberedBytes()
+                && bytes
+                                - sizes.tailMap(sequence).values().stream()
+                                        .mapToLong(Long::longValue)
+                                        .sum()
+                        >= limits.rememberedBytes();
+    }
+
+    /** Counts the result of a write that is proposed. An earlier attempt may have been executed, so the larger estimate remains. */
+    void add(long sequence, long size) {
+        if (!deferred.isEmpty()) {
+            deferred.remove(sequence);
+        }
+        if (size >= limits.largeResultBytes() && size > sizes.getOrDefault(sequence, 0L)) {
+            Long before = sizes.put(sequence, size);
+            bytes += size - (before == null ? 0 : before);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.ngrid.node.loop.leader;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.ByteKey;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Footprint;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.StateView;
+import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Predicts the memory that the result of a write will take, before the write is proposed [R7]. Event loop only. */
+final class ResultSizes {
+    /** The heap that a result needs for each element that it lists. */
+    private static final long ITEM_BYTES = 32;
+
+    private final int largeBytes;
+
+    /** The largest value that writes in flight give each key. A later write can return it, although the applied state lacks it. */
+    private final Map<Footprint.Entry, Unapplied> unapplied = new LinkedHashMap<>();
+
+    private record Unapplied(long bytes, Proposal last) {}
+
+    ResultSizes(SizeLimits limits) {
+        largeBytes = limits.largeResultBytes();
+    }
+
+    /** The size of a stored result. Leased elements are omitted, because the memory budget bounds their number [Q33]. */
+    static long of(Result result) {
+        if (result instanceof Result.Polled polled) {
+            return ITEM_BYTES * polled.sequences().size();
+        } else if (result instanceof Result.OfferedEach each) {
+            return ITEM_BYTES * each.offers().size();
+        }
+        byte[] value = result instanceof Result.Previous previous ? previous.value() : null;
+        return value == null ? 0 : value.length;
+    }
+
+    /** The size of the result of a write in a batch. A batch puts each key once, but many conditional removals can fail and return that value. */
+    long expected(GridState state, Action action, long largestEarlierPut) {
+        boolean conditional = action instanceof MapAction.Remove remove && remove.version() != null;
+        return Math.max(expected(state, action), conditional ? largestEarlierPut : 0);
+    }
+
+    /** The size of the result, if the action follows all earlier proposals. */
+    long expected(GridState state, Action action) {
+        if (action instanceof MapAction.OnKey write) {
+            MapState map = state.map(write.map());
+            ByteKey key = new ByteKey(write.key());
+            StoredValue stored = map == null ? null : map.entries().get(key);
+            Unapplied coming = unapplied.isEmpty() ? null : unapplied.get(new Footprint.Entry(write.map(), key));
+            return Math.max(stored == null ? 0 : stored.value().length, coming == null ? 0 : coming.bytes);
+        } else if (action instanceof QueueAction.Poll poll) {
+            return ITEM_BYTES * Math.min(poll.max(), state.readyCount(poll.queue()));
+        }
+        return action instanceof CompositeAction.OfferEach each
+                ? ITEM_BYTES * each.offers().size()
+                : 0;
+    }
+
+    /** Notes the large values that an action of a proposal writes. */
+    void proposed(Action action, Proposal proposal) {
+        if (action.bytes() < largeBytes || action instanceof QueueAction) {
+            return;
+        }
+        action.footprint(StateView.BLANK).entries().forEach((key, bytes) -> {
+            if (bytes >= largeBytes) {
+                Unapplied earlier = unapplied.remove(key); // keeps the map in the order of the log
+                unapplied.put(key, new Unapplied(Math.max(bytes, earlier == null ? 0 : earlier.bytes), proposal));
+            }
+        });
+    }
+
+    /** Forgets the values that a state contains. */
+    void applied(GridState state) {
+        Iterator<Unapplied> oldest = unapplied.values().iterator();
+        while (oldest.hasNext() && oldest.next().last.isApplied(state.appliedIndex())) {
+            oldest.remove();
+        }
+    }
+}
