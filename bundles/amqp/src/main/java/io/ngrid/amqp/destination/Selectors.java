@@ -33,7 +33,7 @@ final class Selectors {
 
     private static Selector parse(String queue, String text) {
         try {
-            return Selector.parse(text).asPublished();
+            return Selector.parseFilter(text).asPublished();
         } catch (Refusal e) {
             LoggerFactory.getLogger(Selectors.class)
                     .warn(

@@ -43,6 +43,11 @@ public final class Selector {
         return parse(text, Condition::parseLong);
     }
 
+    /** Like {@link #parse}, with the limits of a stored filter, which an application may have defined. */
+    public static Selector parseFilter(String text) {
+        return parse(text, Condition::parseFilter);
+    }
+
     private static Selector parse(String text, Function<String, Condition> parser) {
         Matcher noLocal = Condition.NO_LOCAL.matcher(text);
         UUID excluded = noLocal.lookingAt() ? UUID.fromString(noLocal.group(1)) : null;

@@ -88,6 +88,18 @@ class SelectorsTest {
     }
 
     @Test
+    void longestSelectorApplies() {
+        DistributedTopic<String> topic = topic("longest");
+        String selector = "region =" + " ".repeat(HeaderFilter.MAX_SELECTOR - 12) + "'eu'";
+        DistributedQueue<String> europe = topic.subscribe("europe", HeaderFilter.selector(selector));
+
+        topic.publish("a", US);
+        topic.publish("b", EU);
+
+        assertThat(europe).containsExactly("b");
+    }
+
+    @Test
     void excludedPartsOfStepsPassAFullSubscription() throws InterruptedException {
         DistributedTopic<String> topic = topic("steps");
         subscribeAndFill(topic);

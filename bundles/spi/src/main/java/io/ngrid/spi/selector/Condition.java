@@ -1,5 +1,6 @@
 package io.ngrid.spi.selector;
 
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Printable;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -61,20 +62,20 @@ public final class Condition {
      * @throws IllegalArgumentException if the text is malformed or exceeds a limit; its message is a sentence for the user
      */
     public static Condition parse(String text) {
-        return parse(text, false);
+        return parse(text, MAX_LENGTH, false);
     }
 
     /** Like {@link #parse}, for a condition that is never stored, and may therefore list many alternatives. */
     public static Condition parseLong(String text) {
-        return parse(text, true);
+        return parse(text, MAX_LONG_LENGTH, true);
     }
 
-    private static Condition parse(String text, boolean isLong) {
+    private static Condition parse(String text, int maxLength, boolean isLong) {
         if (text.isBlank()) {
             return ALL;
         }
         try {
-            Source source = new Source(text, isLong);
+            Source source = new Source(text, maxLength, isLong);
             Expression parsed = source.parse();
             return new Condition(
                     text,
@@ -90,7 +91,7 @@ public final class Condition {
     /** Like {@link #parse}, for the stored filter of a subscription. It ignores {@link #NO_LOCAL}, because an application is no AMQP sender. */
     public static Condition parseFilter(String text) {
         Matcher noLocal = NO_LOCAL.matcher(text);
-        return parse(noLocal.lookingAt() ? text.substring(noLocal.end()) : text);
+        return parse(noLocal.lookingAt() ? text.substring(noLocal.end()) : text, HeaderFilter.MAX_SELECTOR, false);
     }
 
     /** Returns a condition that sees each message as it was published, whatever its earlier deliveries. */
@@ -118,7 +119,7 @@ public final class Condition {
     }
 
     private String normalForm() {
-        Source source = new Source(text.isEmpty() ? "TRUE" : text, false);
+        Source source = new Source(text.isEmpty() ? "TRUE" : text, HeaderFilter.MAX_SELECTOR, false);
         return new NormalForm(source.arguments()).of(source.parse());
     }
 

@@ -55,9 +55,9 @@ final class Source {
     private boolean afterAlternative;
 
     /** @param isLong see {@link Condition#parseLong} */
-    Source(String text, boolean isLong) {
+    Source(String text, int maxLength, boolean isLong) {
         this.isLong = isLong;
-        limit(text.length(), isLong ? Condition.MAX_LONG_LENGTH : Condition.MAX_LENGTH, "characters");
+        limit(text.length(), maxLength, "characters");
         // The final line break ends a comment.
         SelectorParserImpl lexer = new SelectorParserImpl(new StringReader(text + "\n"));
         try {
