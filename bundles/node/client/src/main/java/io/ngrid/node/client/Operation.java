@@ -28,13 +28,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T> {
     private final GridClient client;
-    private final LongFunction<CompletableFuture<R>> request;
+
     private final Function<R, T> mapping;
     private final long bytes;
     private final long deadline;
     private final long caller = Thread.currentThread().getId();
     private final @Nullable CallbackExecutor callbacks;
     private final @Nullable Executor loop = LoopThread.current();
+
+    /** Null once the operation is answered or has failed. */
+    private @Nullable LongFunction<CompletableFuture<R>> request;
 
     private boolean withdrawn;
     private @Nullable CompletableFuture<R> sent;
@@ -86,7 +89,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     void send(@Nullable Runnable onUnknownName) {
         CompletableFuture<R> call;
         synchronized (this) {
-            if (withdrawn || isDone()) {
+            if (withdrawn || request == null || isDone()) {
                 return;
             }
             try {
@@ -141,6 +144,9 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
 
     /** Fails it without running application code on a thread of the node. */
     void fail(Throwable error) {
+        synchronized (this) {
+            request = null;
+        }
         if (callbacks == null || caller == Thread.currentThread().getId()) {
             completeExceptionally(error);
         } else {
@@ -194,6 +200,15 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
             complete(mapping.apply(answer));
         } catch (Throwable e) { // includes Errors from the codec, or the caller would wait forever
             completeWithError(e);
+        }
+        release(answer);
+    }
+
+    /** A caller can keep many futures, which must not keep their encoded requests and results. Polled elements can still be abandoned. */
+    private synchronized void release(R answer) {
+        request = null;
+        if (!(answer instanceof GridClient.WriteResult write && write.result() instanceof Result.Polled)) {
+            sent = null;
         }
     }
 

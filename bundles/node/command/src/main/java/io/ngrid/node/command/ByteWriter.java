@@ -164,8 +164,8 @@ public final class ByteWriter {
     /** Writes at most {@link #MAX_COUNT} byte arrays. */
     public void arrays(List<byte[]> values) {
         count(values.size());
-        for (byte[] value : values) {
-            bytes(value);
+        for (int i = 0; i < values.size(); i++) { // on the hot path, so avoid an iterator
+            bytes(values.get(i));
         }
     }
 

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param <T> an element, or a list of elements
  */
 final class PollFuture<T extends @Nullable Object> extends CompletableFuture<T> {
-    private final Operation<?, ?> poll;
+    /** Null after the delivery, so that a caller that keeps this future does not keep the encoded elements too. */
+    private volatile @Nullable Operation<?, ?> poll;
+
     private final AtomicBoolean claimed = new AtomicBoolean();
 
     PollFuture(Operation<?, ?> poll) {
@@ -37,8 +39,10 @@ final class PollFuture<T extends @Nullable Object> extends CompletableFuture<T> 
 
     /** {@code completeAsync} and {@code obtrudeValue} bypass the claim. */
     private void abandonUnless(boolean delivered) {
-        if (!delivered) {
-            poll.abandon();
+        Operation<?, ?> ended = poll;
+        poll = null;
+        if (!delivered && ended != null) {
+            ended.abandon();
         }
     }
 
@@ -62,7 +66,7 @@ final class PollFuture<T extends @Nullable Object> extends CompletableFuture<T> 
     private boolean abandon() {
         boolean first = claim();
         if (first) {
-            poll.abandon();
+            abandonUnless(false);
         }
         return first;
     }
