@@ -60,6 +60,9 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * Returns the value from this node's replica, which may be stale. This method does not contact the cluster and
      * never blocks.
      *
+     * <p>A clean restart of the node keeps the replica. After a crash, the replica can be hours old until the node has a
+     * leader. Call {@link NGridNode#catchUp} first if that matters.
+     *
      * @param key the key to look up
      * @return the value, or {@code null} if the replica does not contain the key
      * @throws NotExecutedException if the replica cannot be trusted, because its state may have diverged
@@ -181,6 +184,10 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
 
     /**
      * Adds a listener that receives every change made after this method returns.
+     *
+     * <p>It receives no change that was acknowledged before this call, unless the leader cannot be reached within
+     * a few seconds. The listener then starts at this node's replica, and also receives the changes that the replica
+     * lacks.
      *
      * @param listener the listener
      * @return the subscription; close it to stop the listener

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.testkit.FaultProxy;
 import io.ngrid.testkit.Timeouts;
@@ -274,10 +275,13 @@ class FaultTest {
                                 assertThat(accepted.incrementAndGet()).isLessThan(1_000);
                             }
                             long waiting = b.transport.peers().get(0).outboundBytes();
-                            assertThat(waiting).isLessThanOrEqualTo(1L << 20);
-                            return waiting >= 900_000L;
+                            assertThat(waiting).isLessThan((1L << 19) + 101_000);
+                            return waiting >= 1L << 19;
                         });
-        int expected = accepted.get();
+        assertThat(b.send(a, new ManagementMessage(new byte[300_000])))
+                .as("calls leave room for other messages")
+                .isTrue();
+        int expected = accepted.get() + 1;
         proxy.heal();
         await().atMost(TIMEOUT).until(() -> a.received.size() == expected);
         await().atMost(TIMEOUT).until(() -> b.transport.peers().get(0).outboundBytes() == 0);

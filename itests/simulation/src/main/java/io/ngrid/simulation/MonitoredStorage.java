@@ -254,6 +254,11 @@ final class MonitoredStorage implements Storage {
         }
 
         @Override
+        public long diskBytes() {
+            return checkpoints.diskBytes();
+        }
+
+        @Override
         public void publish() {
             checkpoints.publish();
             if (alive.getAsBoolean()) {

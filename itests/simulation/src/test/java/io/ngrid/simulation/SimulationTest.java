@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,18 @@ class SimulationTest {
     @Tag("slow")
     void seedsWithPersistentFaultPass() throws InterruptedException {
         assertThat(Simulate.run("--seeds", "161-180", "--lasting")).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    void seedsWithScaledSizeLimitsPass() {
+        LongStream.iterate(Plan.LAST_SEED_WITHOUT_SIZES, seed -> seed + 1)
+                .filter(seed -> Plan.of(seed, Options.any()).hasScaledLimits())
+                .limit(6)
+                .forEach(seed -> assertThat(
+                                Simulation.run(seed, Options.any(), null).message())
+                        .as("seed %d", seed)
+                        .isNull());
     }
 
     /** Runs only as many seeds as it takes. */

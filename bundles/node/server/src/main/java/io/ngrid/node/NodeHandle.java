@@ -390,6 +390,11 @@ class NodeHandle implements NGridNode, GatewayHost {
         }
 
         @Override
+        public long leaderWaitNanos() {
+            return parts.engine.leaderWaitNanos();
+        }
+
+        @Override
         public @Nullable GridState stateIncluding(long index) {
             return parts.engine.distrustReason().isEmpty()
                     ? parts.engine.watch().awaitApplied(index, CATCH_UP_NANOS)

@@ -59,6 +59,11 @@ class MapsMemoryTest {
 
             assertThat(map.put("key-0", new byte[999])).isEqualTo(VALUE);
             assertThat(map.get("key-1")).isEqualTo(VALUE);
+            DistributedMap<String, String> small = node.map("balances", Codecs.string(), Codecs.string());
+            assertThat(small.put("ann", "10")).isNull();
+            assertThat(node.atomically(map.removing("key-20"), map.putting("done-20", new byte[10]))
+                            .isDone())
+                    .isTrue();
             assertThat(node.queue("orders", Codecs.string()).offer("one")).isTrue();
             for (int i = 0; i < 10; i++) {
                 assertThat(map.remove("key-" + i)).isNotNull();

@@ -63,6 +63,9 @@ public final class BodyStore implements Bodies {
         final PendingBodies memory;
         long lastPut;
 
+        /** Whether a body in its files was released since the last freeze. */
+        boolean hasReleases;
+
         Queue(QueueStore store, AtomicLong memoryBytes) {
             this.store = store;
             this.memory = new PendingBodies(memoryBytes);
@@ -85,6 +88,7 @@ public final class BodyStore implements Bodies {
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
+    private final AtomicLong reclaimableBytes = new AtomicLong();
     private volatile long memoryBytesAtFreeze;
     private volatile @Nullable LogSharing sharing;
     private volatile DiskUse diskUse = DiskUse.NONE;
@@ -233,7 +237,11 @@ public final class BodyStore implements Bodies {
             releaseAllDeferred(activeFreeze);
         }
         Map<Long, Long> bounds = new TreeMap<>();
-        queues.forEach((number, queue) -> bounds.put(number, queue.lastPut));
+        queues.forEach((number, queue) -> {
+            bounds.put(number, queue.lastPut);
+            queue.hasReleases = false;
+        });
+        reclaimableBytes.set(0);
         FrozenBounds frozen = new FrozenBounds(index, epoch, time, bounds);
         activeFreeze = frozen;
         memoryBytesAtFreeze = memoryBytes.get();
@@ -245,18 +253,30 @@ public final class BodyStore implements Bodies {
         return memoryBytes.get();
     }
 
+    @Override
+    public long reclaimableBytes() {
+        return reclaimableBytes.get();
+    }
+
+    /** Makes the next checkpoint due, because this one leaves work of an unknown size to it. */
+    private void postponeReclaiming() {
+        reclaimableBytes.accumulateAndGet(diskBytes(), Math::max);
+    }
+
     /**
      * Durably writes all bodies that were live at the freeze and are not yet on disk. Returns the segments that the
      * checkpoint must list. An {@code IOException} rolls the writes back. This method and those below run on the
      * checkpoint thread only.
      */
-    Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live) throws IOException {
+    Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live, QueueAppends.BetweenRounds deadline)
+            throws IOException {
         checkActive(frozen);
         QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
         LogSharing.plan(sharing, unwritten(frozen.bounds()), segments())
                 .forEach((number, runs) -> appends.add(queue(number).store, runs, 0));
         memoryBytesAtSpill = memoryBytesAtFreeze;
         appends.write(() -> {
+            deadline.run();
             if (hasGrownSince(memoryBytesAtSpill)) {
                 spill(frozen, appends);
                 memoryBytesAtSpill = memoryBytes.get();
@@ -274,7 +294,7 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    /** Whether enough bodies have arrived to interrupt long work. They also guarantee another checkpoint. */
+    /** Whether enough bodies have arrived to interrupt long work.  */
     private boolean hasGrownSince(long earlierMemoryBytes) {
         return memoryBytes.get() - earlierMemoryBytes >= segmentBytes / 2;
     }
@@ -355,7 +375,11 @@ public final class BodyStore implements Bodies {
         /** Each checkpoint may still read twice as much as it wrote, so that compaction keeps up with the traffic. */
         @Override
         public boolean shouldPostpone(long workBytes) {
-            return hasGrownSince(memoryBytesAtSpill) && workBytes > 2 * memoryBytesAtFreeze;
+            boolean postponed = hasGrownSince(memoryBytesAtSpill) && workBytes > 2 * memoryBytesAtFreeze;
+            if (postponed) {
+                postponeReclaiming();
+            }
+            return postponed;
         }
     }
 
@@ -408,6 +432,7 @@ public final class BodyStore implements Bodies {
             for (List<Cleanup> round : ParallelTasks.rounds(cleanups, Cleanup::bytes)) {
                 ParallelTasks.run(disk, round, this::clean);
                 if (hasGrownSince(memoryBytesBefore)) {
+                    postponeReclaiming();
                     break;
                 }
             }
@@ -501,11 +526,21 @@ public final class BodyStore implements Bodies {
 
     private void releaseNow(long number, long first, long last) {
         Queue queue = queues.get(number);
-        long found = queue == null ? 0 : queue.memory.remove(first, last) + queue.store.release(first, last);
+        long found = queue == null ? 0 : queue.memory.remove(first, last) + releaseStored(number, queue, first, last);
         if (found < last - first + 1) { // bodies that were just checkpointed are counted twice
             throw new IllegalStateException(
                     "queue " + number + " does not have all bodies from " + first + " to " + last + " to release");
         }
+    }
+
+    /** The sizes of single bodies are only on disk, so all files of the queue count as reclaimable. */
+    private long releaseStored(long number, Queue queue, long first, long last) {
+        long released = queue.store.release(first, last);
+        if (released > 0 && !queue.hasReleases) {
+            queue.hasReleases = true;
+            reclaimableBytes.addAndGet(diskUse.byQueue().getOrDefault(number, 0L));
+        }
+        return released;
     }
 
     private QueueStore store(long queue) {

@@ -12,6 +12,7 @@ import io.ngrid.storage.segment.QueueStore;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -62,7 +63,13 @@ public final class CheckpointFile {
             header.putInt(HEADER - Integer.BYTES, Checksum.of(header.array(), 0, HEADER - Integer.BYTES));
             file.write(new ByteBuffer[] {header.clear()}, 0);
             BlockOutput blocks = new BlockOutput(file, HEADER, at.index());
-            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(blocks));
+            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new FilterOutputStream(blocks) {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    state.checkDeadline();
+                    blocks.write(bytes, offset, length);
+                }
+            }));
             writeQueues(out, queues);
             state.write(out);
             out.flush();

@@ -156,7 +156,7 @@ public final class CheckpointStore implements Checkpoints {
         }
         try {
             long before = bodies.diskBytes();
-            Map<Long, List<ListedSegment>> queues = bodies.write(at, live);
+            Map<Long, List<ListedSegment>> queues = bodies.write(at, live, state::checkDeadline);
             long size = writeFile(at, queues, state);
             StorageFailures.forceDirectory(disk, directory());
             written = new Written(at, queues, size);
@@ -309,6 +309,7 @@ public final class CheckpointStore implements Checkpoints {
         return generation;
     }
 
+    @Override
     public long diskBytes() {
         return bytes;
     }

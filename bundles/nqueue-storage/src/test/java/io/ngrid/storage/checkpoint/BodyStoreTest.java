@@ -86,7 +86,7 @@ class BodyStoreTest {
     void evictsCheckpointedBodiesWithoutTheLock() throws IOException {
         put(1, MANY);
         FrozenBounds frozen = freeze(1);
-        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true);
+        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true, () -> {});
         CompletableFuture<Void> published;
         synchronized (store) {
             published = CompletableFuture.runAsync(() -> store.onPublished(frozen, listed), executor);
@@ -134,14 +134,15 @@ class BodyStoreTest {
     void newFreezeAppliesDeferredReleasesFirst() throws IOException {
         put(1, MANY + 5);
         FrozenBounds frozen = freeze(1);
-        assertThat(live(store.write(frozen, queue -> sequence -> true))).isEqualTo(MANY + 5);
+        assertThat(live(store.write(frozen, queue -> sequence -> true, () -> {})))
+                .isEqualTo(MANY + 5);
         release(1, MANY);
         assertThat(store.releaseDeferredBatch(frozen)).isTrue();
         FrozenBounds next = freeze(2);
         assertThat(store.releaseDeferredBatch(frozen))
                 .as("the freeze is no longer active")
                 .isFalse();
-        assertThat(live(store.write(next, queue -> sequence -> sequence > MANY)))
+        assertThat(live(store.write(next, queue -> sequence -> sequence > MANY, () -> {})))
                 .isEqualTo(5);
     }
 
@@ -154,7 +155,7 @@ class BodyStoreTest {
             put(last + 1, last + MANY);
             last += MANY;
             FrozenBounds frozen = freeze(round);
-            Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true);
+            Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true, () -> {});
             CompletableFuture<Void> published =
                     CompletableFuture.runAsync(() -> store.onPublished(frozen, listed), executor);
             for (int i = 0; i < MANY; i++) {
@@ -169,7 +170,7 @@ class BodyStoreTest {
         assertThat(first).isEqualTo(last + 1);
         assertThat(store.memoryBytes()).isZero();
         FrozenBounds end = freeze(21);
-        assertThat(live(store.write(end, queue -> sequence -> false))).isZero();
+        assertThat(live(store.write(end, queue -> sequence -> false, () -> {}))).isZero();
     }
 
     @Test
@@ -185,7 +186,7 @@ class BodyStoreTest {
 
     private void checkpoint(long index) throws IOException {
         FrozenBounds frozen = freeze(index);
-        store.onPublished(frozen, store.write(frozen, queue -> sequence -> true));
+        store.onPublished(frozen, store.write(frozen, queue -> sequence -> true, () -> {}));
     }
 
     @Test

@@ -102,7 +102,8 @@ class ConcurrentFsyncsTest {
 
     private Map<Long, List<ListedSegment>> checkpoint() throws IOException {
         FrozenBounds frozen = (FrozenBounds) store.freeze(++index, 1, index);
-        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> sequence >= firstLive);
+        Map<Long, List<ListedSegment>> listed =
+                store.write(frozen, queue -> sequence -> sequence >= firstLive, () -> {});
         store.onPublished(frozen, listed);
         return listed;
     }

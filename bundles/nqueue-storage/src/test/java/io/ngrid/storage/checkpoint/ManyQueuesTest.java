@@ -67,7 +67,7 @@ class ManyQueuesTest {
 
     private Map<Long, List<ListedSegment>> checkpoint() throws IOException {
         FrozenBounds frozen = freeze();
-        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true);
+        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true, () -> {});
         store.onPublished(frozen, listed);
         return listed;
     }
@@ -175,7 +175,7 @@ class ManyQueuesTest {
             put(3, 3, 9);
             disk.planShortage(Shortage.SYSTEM_FILES, nth, Integer.MAX_VALUE);
             try {
-                store.write(freeze(), queue -> sequence -> true);
+                store.write(freeze(), queue -> sequence -> true, () -> {});
                 faultInjected = false;
             } catch (ShortageException e) {
                 assertThat(e.shortage()).isEqualTo(Shortage.SYSTEM_FILES);

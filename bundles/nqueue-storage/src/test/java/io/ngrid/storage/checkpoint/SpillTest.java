@@ -104,7 +104,7 @@ class SpillTest {
             }
         });
         try {
-            published = store.write(frozen, queue -> frozenLive.get(queue)::contains);
+            published = store.write(frozen, queue -> frozenLive.get(queue)::contains, () -> {});
             publishedLive = frozenLive;
             store.onPublished(frozen, published);
         } finally {

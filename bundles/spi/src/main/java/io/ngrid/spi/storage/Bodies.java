@@ -104,6 +104,15 @@ public interface Bodies {
     long memoryBytes();
 
     /**
+     * An upper bound on the space in queue files that the next checkpoint can free. Thread-safe; no I/O, and constant time.
+     *
+     * @return the bytes
+     */
+    default long reclaimableBytes() {
+        return 0;
+    }
+
+    /**
      * The disk space of each queue's bodies, as of the last published checkpoint. It includes released bodies whose
      * space has not been reclaimed yet. Thread-safe; no I/O, and constant time.
      *

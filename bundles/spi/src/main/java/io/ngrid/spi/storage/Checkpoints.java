@@ -47,6 +47,13 @@ public interface Checkpoints {
     long index();
 
     /**
+     * The size of the checkpoint that {@code CURRENT} names, without its element bodies. Thread-safe.
+     *
+     * @return the bytes, 0 if there is none
+     */
+    long diskBytes();
+
+    /**
      * Pins the checkpoint that {@code CURRENT} names, so that it can be read or sent to a peer. Thread-safe.
      *
      * @return the checkpoint and its files, or null if there is none yet
@@ -97,6 +104,13 @@ public interface Checkpoints {
          * @throws IOException from {@code out}
          */
         void write(DataOutput out) throws IOException;
+
+        /**
+         * Called between the steps of a checkpoint, so that a long one can be abandoned.
+         *
+         * @throws IOException to leave the checkpoint unfinished
+         */
+        default void checkDeadline() throws IOException {}
     }
 
     /**

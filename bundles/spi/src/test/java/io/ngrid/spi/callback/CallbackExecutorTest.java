@@ -167,4 +167,17 @@ class CallbackExecutorTest {
         assertThat(gate.get()).as("interrupted").isFalse();
         submit(executor, self()).get();
     }
+
+    @Test
+    void shedsAtAQuarterOfTheHeapAlthoughNoTaskCountsAsBlocked() {
+        CompletableFuture<Boolean> shed = new CompletableFuture<>();
+        try (CallbackExecutor executor = new CallbackExecutor("shedding")) {
+            executor.execute(OTHER, 0, () -> {
+                executor.execute(OTHER, CallbackExecutor.SHED_BYTES, () -> {});
+                shed.complete(executor.shouldShed(OTHER));
+            });
+
+            assertThat(shed.join()).isTrue();
+        }
+    }
 }

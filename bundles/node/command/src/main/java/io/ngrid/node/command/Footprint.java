@@ -8,7 +8,7 @@ import io.vavr.collection.Map;
  * The bounded resources that an action uses.
  *
  * @param disk whether it stores new data, and is therefore rejected while the disk is full [D3]
- * @param entries growth in bytes of each map entry that it writes
+ * @param entries growth in bytes of each map entry that it writes or removes
  * @param uses what it adds to queues [Q33], in no particular order
  * @param acks the deliveries that it acknowledges, in no particular order
  */
@@ -53,6 +53,14 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
                     new Entry(map, new ByteKey(keys.get(i))), state.growth(map, keys.get(i), values.get(i)));
         }
         return new Footprint(true, entries, List.empty(), List.empty());
+    }
+
+    static Footprint ofRemoval(StateView state, String map, byte[] key) {
+        return new Footprint(
+                false,
+                HashMap.of(new Entry(map, new ByteKey(key)), -state.memory(map, key)),
+                List.empty(),
+                List.empty());
     }
 
     static Footprint ofAck(DeliveryRef delivery) {

@@ -142,9 +142,10 @@ public sealed interface MapAction extends Action {
             return Opcode.REMOVE;
         }
 
+        /** A conditional removal is never part of a step, so no other write can use the memory that it frees. */
         @Override
         public Footprint footprint(StateView state) {
-            return Footprint.NONE;
+            return version == null ? Footprint.ofRemoval(state, map, key) : Footprint.NONE;
         }
 
         @Override

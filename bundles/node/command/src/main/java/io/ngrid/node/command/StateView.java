@@ -27,6 +27,11 @@ public interface StateView {
         }
 
         @Override
+        public long memory(String map, byte[] key) {
+            return 0;
+        }
+
+        @Override
         public boolean remembers(String queue, UUID dedupKey) {
             return false;
         }
@@ -42,6 +47,9 @@ public interface StateView {
 
     /** The change in a map's estimated memory if the entry were written; 0 if the map does not exist. */
     long growth(String map, byte[] key, byte[] value);
+
+    /** The estimated memory of an entry; 0 if it does not exist. */
+    long memory(String map, byte[] key);
 
     /** Whether a queue has a deduplication key, so that an offer with it adds nothing. */
     boolean remembers(String queue, UUID dedupKey);

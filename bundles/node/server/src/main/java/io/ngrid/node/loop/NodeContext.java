@@ -200,7 +200,7 @@ final class NodeContext implements ProxyLink.Host {
             }
         }
         if (openGroup != null) {
-            close("group", openGroup::close);
+            close("group", openGroup::saveAndClose);
         }
         if (openStorage != null) {
             close("storage", openStorage::close);

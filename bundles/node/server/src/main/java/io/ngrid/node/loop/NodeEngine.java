@@ -56,6 +56,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** Maximum time that {@link #close} waits for leadership transfer and pending writes. */
     private static final long CLOSE_TIMEOUT_NANOS = 2_000_000_000L;
 
+    /** The election timeouts in which a node that can reach a quorum connects and finds a leader. */
+    private static final int LEADER_TIMEOUTS = 3;
+
+    /** A starting node connects to a running leader within this time, however long the election timeout is. */
+    private static final long CONNECT_NANOS = 5_000_000_000L;
+
     private final Lane callback;
     private final Lane loop;
     private final NodeContext node;
@@ -70,6 +76,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     private boolean storageOpened;
 
     private boolean retired;
+    private volatile long startedNanos;
 
     /**
      * Creates a node, which {@link #start} opens.
@@ -111,6 +118,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 node.openStorage(callback);
                 storageOpened = true;
                 supervisor.start(now);
+                startedNanos = node.now();
             } catch (Throwable e) { // Errors such as NoClassDefFoundError too, or the caller would wait forever
                 failure = e instanceof RuntimeException unchecked
                         ? unchecked
@@ -329,6 +337,15 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** The source of the map changes that this node applies. */
     public MapWatch watch() {
         return node.published.watch;
+    }
+
+    /** How long to wait for the leader in a call that also works without one. It is 0 if the node has had time to find one, and has none. */
+    public long leaderWaitNanos() {
+        long wait = LEADER_TIMEOUTS * node.config.electionTimeout().toNanos();
+        NodeStatus status = status();
+        return status != null && status.leader() != null
+                ? wait
+                : Math.max(0, Math.min(wait, CONNECT_NANOS) - (node.now() - startedNanos));
     }
 
     /** Runs a task on the callback lane. */

@@ -84,7 +84,7 @@ import org.osgi.service.metatype.annotations.Option;
     @AttributeDefinition(
             name = "maps.memory.max",
             description = "Memory limit for all maps on each node, counted as key and value bytes plus 128 per"
-                    + " entry: 65536 to 1099511627776. At the limit, writes that would grow a map are rejected.")
+                    + " entry: 65536 to 1099511627776. At the limit, only small maps can still grow.")
     String maps_memory_max() default "134217728";
 
     @AttributeDefinition(

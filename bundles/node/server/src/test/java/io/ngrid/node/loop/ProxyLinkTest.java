@@ -3,6 +3,9 @@ package io.ngrid.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.LeaderScript;
@@ -112,6 +115,33 @@ class ProxyLinkTest {
         assertThat(accepted).containsExactly(1, 2, 3);
         assertThat(transport.sent).extracting(ProxyLinkTest::number).containsExactly(1L, 2L, 3L);
         assertThat(link.isBackpressured()).isFalse();
+    }
+
+    @Test
+    void responseBeyondAFrameFailsOnlyItsCall() {
+        byte[] huge = new byte[SizeLimits.DEFAULT.frameBytes()];
+        Result previous = new Result.Previous(true, huge, 1);
+        UUID session = LeaderScript.SESSION;
+
+        link.respond(PEER, new Response.Answered(1, new Answer.Value(huge, 1), List.of()));
+        link.respond(PEER, new Response.Executed(session, 2, previous, List.of()));
+        link.respond(
+                PEER, new Response.Results(session, 3, List.of(new Outcome.Part(1, new Outcome.Executed(previous)))));
+        link.respond(PEER, new Response.Part(session, 4, 0, List.of(huge)));
+        link.respond(PEER, new Response.Opened(session));
+
+        List<Response> sent = transport.sent.stream()
+                .map(message -> ClientCodec.decodeResponse(((ClientResponse) message).body()))
+                .toList();
+        assertThat(((Answer.Failed) ((Response.Answered) sent.get(0)).answer()).message())
+                .contains("cannot send the answer");
+        assertThat(sent)
+                .as("an applied write has an unknown outcome")
+                .endsWith(
+                        new Response.Settled(session, 2),
+                        new Response.Settled(session, 3),
+                        new Response.Settled(session, 4),
+                        new Response.Opened(session));
     }
 
     @Test

@@ -472,6 +472,12 @@ public record GridState(
         return target == null ? 0 : target.growth(key, value);
     }
 
+    @Override
+    public long memory(String map, byte[] key) {
+        MapState target = map(map);
+        return target == null ? 0 : target.memory(key);
+    }
+
     /** The same state, with all later fencing tokens above a floor [Q29]. */
     public GridState withTokenFloor(long floor) {
         return new GridState(

@@ -21,12 +21,12 @@ public final class MemoryLimits {
     /** A queue with fewer held elements may use the reserve for receives. */
     private static final long FEW_HELD = 10_000;
 
-    private final long maxMapBytes;
+    private final MapBudget maps;
     private QueueBudget budget;
 
     /** Creates the limits for a value of {@code maps.memory.max} and a budget for queues. */
     public MemoryLimits(long maxMapBytes, QueueBudget budget) {
-        this.maxMapBytes = maxMapBytes;
+        this.maps = new MapBudget(maxMapBytes);
         this.budget = budget;
     }
 
@@ -45,17 +45,16 @@ public final class MemoryLimits {
      * @param toEmpty receives the temporary subscriptions that must be emptied to make room for it [Q37]
      */
     public @Nullable String rejection(GridState state, Action action, long growth, Consumer<QueueState> toEmpty) {
-        long mapBytes = state.mapsMemory();
-        boolean mapsFull = mapBytes >= maxMapBytes;
+        boolean mapsFull = maps.isFull(state);
         boolean tooManyHeld = state.expiry().held() >= MAX_HELD && state.level() < FeatureLevel.MEMORY_BUDGET;
         boolean ample = growth == 0 || budget.isAmple(state, growth);
         if (!mapsFull && !tooManyHeld && ample) {
             return null;
         }
         Footprint footprint = FanOut.footprint(state, action);
-        if (mapsFull && footprint.mapBytes() > 0 && !GatewayClaims.isExempt(state, action)) {
-            return "maps are full: they take " + mapBytes + " bytes on every node, maps.memory.max = " + maxMapBytes
-                    + ". Remove entries, or raise the limit on every node";
+        String noRoom = mapsFull ? maps.rejection(state, footprint) : null;
+        if (noRoom != null && !GatewayClaims.isExempt(state, action)) {
+            return noRoom;
         }
         if (tooManyHeld && addsHeld(state, footprint)) {
             return state.expiry().held() + " elements are in flight, delayed or dead letters, and the limit is "

@@ -9,6 +9,8 @@ import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.MapSubscription;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Versioned;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
@@ -59,6 +61,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
         default ListenerThreads listenerThreads() {
             throw new UnsupportedOperationException("this map does not support listeners");
+        }
+
+        /** How long to wait for the leader in a call that also works without one; 0 if there is none to wait for. */
+        default long leaderWaitNanos() {
+            return Long.MAX_VALUE;
         }
 
         /**
@@ -200,9 +207,26 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener) {
-        // A node that has not applied the map yet would otherwise report its whole history as new.
-        long after = local.watch().latest().maps().containsKey(name) ? 0 : calls.commitIndex();
+        long after = lastOldIndex();
         return follow(listener, sink -> local.watch().subscribeFromNow(name, after, sink));
+    }
+
+    /**
+     * An index that covers all earlier changes, which a node that lags or has just started would otherwise report as new. Without a leader it is
+     * 0, so that a listener starts at this node's state, and receives old changes rather than missing new ones.
+     */
+    private long lastOldIndex() {
+        if (!local.watch().latest().maps().containsKey(name)) {
+            return calls.commitIndex();
+        }
+        long nanos = Math.min(local.leaderWaitNanos(), calls.timeoutNanos());
+        try {
+            return nanos == 0
+                    ? 0
+                    : ClusterCalls.read(client, new Query.MapSize(name), nanos).index();
+        } catch (NotExecutedException | OutcomeUnknownException noLeader) {
+            return 0;
+        }
     }
 
     @Override

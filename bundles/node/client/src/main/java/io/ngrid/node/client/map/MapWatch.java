@@ -5,16 +5,15 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
+import io.ngrid.node.state.map.MapState;
 import io.ngrid.spi.Configuration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -104,10 +103,10 @@ public final class MapWatch {
         long upperBound = 0;
         for (Subscription subscription : subscriptions) {
             subscription.add(changes);
-            upperBound += subscription.bytes;
+            upperBound += subscription.buffer.bytes();
         }
         while (upperBound > MAX_BYTES && bufferedBytes() > MAX_BYTES) {
-            Collections.max(subscriptions, Comparator.comparingLong(subscription -> subscription.bytes))
+            Collections.max(subscriptions, Comparator.comparingLong(Subscription::countedBytes))
                     .overflow();
         }
     }
@@ -115,7 +114,7 @@ public final class MapWatch {
     /** The listeners of one map share their changes, so only the longest buffer of each map counts. */
     private long bufferedBytes() {
         Map<String, Long> longest = new HashMap<>();
-        subscriptions.forEach(subscription -> longest.merge(subscription.map, subscription.bytes, Math::max));
+        subscriptions.forEach(subscription -> longest.merge(subscription.map, subscription.countedBytes(), Math::max));
         return longest.values().stream().mapToLong(Long::longValue).sum();
     }
 
@@ -231,12 +230,6 @@ public final class MapWatch {
         return added;
     }
 
-    private static long sizeOf(MapChange change) {
-        byte[] key = change.key();
-        byte[] value = change.value();
-        return (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
-    }
-
     /** Changes to deliver, and the position after the last of them. */
     private record Batch(ArrayDeque<MapChange> changes, UUID cluster, long upTo, boolean resets) {}
 
@@ -245,10 +238,7 @@ public final class MapWatch {
         private final String map;
         private final Sink sink;
 
-        @SuppressWarnings("JdkObsolete") // an ArrayDeque that has failed to grow cannot even be cleared [D5]
-        private final Queue<MapChange> buffer = new LinkedList<>();
-
-        private long bytes;
+        private final ChangeBuffer buffer = new ChangeBuffer();
         private UUID cluster;
         private long index;
 
@@ -310,17 +300,29 @@ public final class MapWatch {
             for (MapChange change : changes) {
                 if (change.map().equals(map) && (reset || change.index() > index)) {
                     buffer.add(change);
-                    bytes += sizeOf(change);
                 }
             }
-            if (buffer.size() > MAX_CHANGES) {
+            if (buffer.size() > MAX_CHANGES && !buffer.isCompacted()) {
                 overflow();
-            } else if (!buffer.isEmpty()) {
+            } else if (buffer.size() > 0) {
                 sink.signal();
             }
         }
 
+        /**
+         * The part of its buffer that counts against {@link #MAX_BYTES}. Removals up to the size of the map are exempt. So a listener reloads the map
+         * only if that is less work than its backlog, and one that is faster than the changes catches up.
+         */
+        private long countedBytes() {
+            MapState state = buffer.isCompacted() ? latest.map(map) : null;
+            return Math.max(0, buffer.bytes() - (state == null ? 0 : state.memory()));
+        }
+
         private void overflow() {
+            if (buffer.isCompacted()) {
+                fallBehind();
+                return;
+            }
             if (!lagLogged) {
                 lagLogged = true;
                 LOG.warn(
@@ -329,16 +331,16 @@ public final class MapWatch {
                         map,
                         sink,
                         buffer.size(),
-                        bytes);
+                        buffer.bytes());
             }
-            fallBehind();
+            buffer.compact();
+            sink.signal();
         }
 
         private void fallBehind() {
             behind = true;
             base = null;
             buffer.clear();
-            bytes = 0;
             sink.signal();
         }
 
@@ -387,11 +389,15 @@ public final class MapWatch {
             GridState state;
             boolean resets;
             long after;
+            List<MapChange> removals = null;
             synchronized (MapWatch.this) {
                 if (cancelled) {
                     return null;
                 }
                 if (behind) {
+                    catchUp();
+                } else if (base == null && buffer.isCompacted()) {
+                    removals = buffer.takeAll();
                     catchUp();
                 }
                 state = base;
@@ -403,12 +409,14 @@ public final class MapWatch {
                 after = reset ? 0 : index;
             }
             // Outside the lock, because this reads the whole map.
-            ArrayDeque<MapChange> changes = new ArrayDeque<>(state.changesAfter(map, after));
+            MapState content = state.map(map);
+            ArrayDeque<MapChange> changes = new ArrayDeque<>(
+                    removals == null || content == null
+                            ? state.changesAfter(map, after)
+                            : content.changesAfter(after, removals));
             if (resets) {
                 changes.removeIf(change -> change.value() == null);
-            } else if (after > 0
-                    && after < state.appliedIndex()
-                    && !state.maps().containsKey(map)) {
+            } else if (after > 0 && after < state.appliedIndex() && content == null) {
                 changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted in the meantime
             }
             return new Batch(changes, clusterOf(state), state.appliedIndex(), resets);
@@ -416,15 +424,11 @@ public final class MapWatch {
 
         /** Takes the changes of one log entry only, so that the rest still counts against the limits. */
         private @Nullable Batch nextEntry() {
-            if (buffer.isEmpty()) {
+            if (buffer.size() == 0) {
                 return null;
             }
-            long entry = buffer.element().index();
-            ArrayDeque<MapChange> changes = new ArrayDeque<>(1);
-            while (!buffer.isEmpty() && buffer.element().index() == entry) {
-                bytes -= sizeOf(buffer.element());
-                changes.add(buffer.remove());
-            }
+            ArrayDeque<MapChange> changes = buffer.takeEntry();
+            long entry = changes.element().index();
             index = Math.max(index, entry - 1);
             return new Batch(changes, cluster, entry, false);
         }

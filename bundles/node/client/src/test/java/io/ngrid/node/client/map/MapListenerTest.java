@@ -161,6 +161,21 @@ class MapListenerTest {
     }
 
     @Test
+    void changesThatALaggingNodeHasYetToApplyAreNotNew() throws InterruptedException {
+        grid.raiseLevel();
+        map.put("a", "1");
+        GridState old = grid.state();
+        map.put("b", "1");
+        grid.watch.stateReplaced(old);
+
+        map.addListener(listener);
+        grid.watch.stateReplaced(grid.state());
+        map.put("c", "1");
+
+        awaitEvents("c=1");
+    }
+
+    @Test
     void logReplayAfterReopeningIsNotDelivered() throws InterruptedException {
         grid.raiseLevel();
         map.addListener(listener);

@@ -55,6 +55,7 @@ public final class Applier {
     private final Listener listener;
 
     private volatile GridState state;
+    private volatile long lastMapChange;
 
     /** Whether a batch was started but not finished, so the body store may be ahead of the state. Guarded by this. */
     private boolean partiallyApplied;
@@ -72,6 +73,11 @@ public final class Applier {
     /** The most recently published state. Any thread. */
     public GridState state() {
         return state;
+    }
+
+    /** The last index of the latest batch that created, changed or deleted a map; 0 if there was none. Any thread. */
+    long lastMapChange() {
+        return lastMapChange;
     }
 
     /**
@@ -107,6 +113,9 @@ public final class Applier {
             if (outcome != null) {
                 outcomes.add(new AppliedCommand(entry, outcome));
             }
+        }
+        if (!names.maps().isEmpty()) {
+            lastMapChange = next.appliedIndex();
         }
         state = next; // publishes a command's deduplication marks and effects atomically [H01]
         partiallyApplied = false;

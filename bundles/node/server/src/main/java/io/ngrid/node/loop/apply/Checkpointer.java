@@ -5,33 +5,30 @@ import io.ngrid.node.loop.lanes.RetryTimer;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ReferencedBodies;
 import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a checkpoint is due, and takes it. The state is frozen on the apply lane between two entries, written on
+ * Takes the checkpoints that are due or requested. The state is frozen on the apply lane between two entries, written on
  * the checkpoint lane, and published there once the local log is durable up to its index. A checkpoint ahead of the log
  * would be treated as corruption at the next start.
  */
 public final class Checkpointer {
-    /**
-     * Maximum time from the first change after a checkpoint to the next checkpoint. One is due earlier if the log after
-     * the checkpoint, or the bodies in memory, reach the size of a log segment, or if the bodies use half of their
-     * memory limit.
-     */
-    static final long MAX_AGE_NANOS = 30_000_000_000L;
-
-    /** The maximum while the disk is full: consumed elements free disk space only after a checkpoint [D3]. */
-    private static final long FULL_AGE_NANOS = 2_000_000_000L;
+    /** Leaves most of the 30 s that container runtimes allow for a stop to the rest of the process. */
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
     private static final long PUBLISH_RETRY_NANOS = 1_000_000_000L;
@@ -42,10 +39,10 @@ public final class Checkpointer {
     private GroupLanes lanes;
 
     // Event loop only.
+    private final CheckpointSchedule schedule;
     private final RetryTimer backoff = new RetryTimer();
     private boolean running;
-    private long dirtySinceNanos;
-    private boolean dirty;
+
     private long compactedIndex;
     private boolean compactedForSpace;
     private boolean paused;
@@ -60,7 +57,8 @@ public final class Checkpointer {
     private volatile @Nullable String shortage;
 
     @SuppressWarnings("NullAway.Init") // set by bind
-    public Checkpointer(Group store, LongConsumer published) {
+    public Checkpointer(Group store, GridState saved, LongConsumer published) {
+        this.schedule = new CheckpointSchedule(store, saved);
         this.store = store;
         this.published = published;
     }
@@ -106,11 +104,8 @@ public final class Checkpointer {
     /** Starts a checkpoint if one is due, and continues compaction as the voters catch up. Event loop only. */
     public void tick(GridState state, long releaseIndex, boolean spaceNeeded, long nowNanos) {
         long index = store.checkpoints().index();
-        if (state.appliedIndex() > index && !dirty) {
-            dirty = true;
-            dirtySinceNanos = nowNanos;
-        }
-        boolean due = isRequested(index, state.appliedIndex()) || isDue(index, spaceNeeded, nowNanos);
+        boolean dirty = schedule.update(state, nowNanos);
+        boolean due = isRequested(index, state.appliedIndex()) || schedule.isDue(state, spaceNeeded, nowNanos);
         if (!running && dirty && !paused && backoff.isDue(nowNanos) && due) {
             start();
         }
@@ -148,16 +143,9 @@ public final class Checkpointer {
         lanes.checkpoint().execute(() -> publishingPaused = false);
     }
 
-    private boolean isDue(long index, boolean spaceNeeded, long nowNanos) {
-        long threshold = store.log().segmentBytes();
-        return nowNanos - dirtySinceNanos >= (spaceNeeded ? FULL_AGE_NANOS : MAX_AGE_NANOS)
-                || store.bodies().memoryBytes() >= Math.min(threshold, ApplyScheduler.MAX_BODIES_IN_MEMORY / 2)
-                || store.log().bytesAfter(index) >= Math.max(threshold, lastBytes);
-    }
-
     private void start() {
         running = true;
-        dirty = false;
+        schedule.started();
 
         lanes.apply().execute(() -> {
             Applier.Frozen frozen = applier.freeze();
@@ -215,8 +203,55 @@ public final class Checkpointer {
         return Long.MAX_VALUE;
     }
 
+    /**
+     * Saves changed maps on the calling thread, after the lanes have stopped and the log is flushed. A node applies nothing after its checkpoint
+     * until it has a leader, so local reads would otherwise go back at the next start [L2].
+     */
+    public void saveAtClose() {
+        long now = lanes.nanoTime();
+        var unused = publishIfDurable(now);
+        long saved = store.checkpoints().index();
+        long applied = applier.state().appliedIndex();
+        if (paused || applied <= saved || (applier.lastMapChange() <= saved && !schedule.isPostponed(now))) {
+            return;
+        }
+        try {
+            if (store.log().flushedIndex() < applied) {
+                throw new UnfinishedException("the log could not be flushed", null);
+            }
+            Applier.Frozen frozen = applier.freeze();
+            store.checkpoints()
+                    .write(
+                            frozen.bodies(),
+                            withDeadline(frozen.state(), now),
+                            new ReferencedBodies(frozen.state())::of);
+            store.checkpoints().publish();
+        } catch (UnfinishedException e) {
+            LOG.warn(
+                    "event=checkpoint_skipped reason=\"{}\"; nothing is lost, but after the next start getLocal returns older values until the node has a leader",
+                    e.getMessage());
+        }
+    }
+
+    private Checkpoints.StateWriter withDeadline(GridState state, long startNanos) {
+        return new Checkpoints.StateWriter() {
+            @Override
+            public void write(DataOutput out) throws IOException {
+                StateCodec.write(state, out);
+            }
+
+            @Override
+            public void checkDeadline() throws IOException {
+                if (lanes.nanoTime() - startNanos >= TimeUnit.SECONDS.toNanos(CLOSE_TIMEOUT_SECONDS)) {
+                    throw new IOException("it would delay the stop by more than " + CLOSE_TIMEOUT_SECONDS + " s");
+                }
+            }
+        };
+    }
+
     private void succeeded(Applier.Frozen frozen) {
         running = false;
+        schedule.succeeded(frozen.state(), lastBytes);
         backoff.succeeded();
         published.accept(frozen.bodies().index());
     }
@@ -224,7 +259,7 @@ public final class Checkpointer {
     /** A full disk does not fail the node: nothing was released, and the checkpoint is retried [D3]. */
     private void failed(UnfinishedException failure) {
         running = false;
-        dirty = true;
+        schedule.failed();
         backoff.failed(lanes.nanoTime());
         LOG.warn("event=checkpoint_failed reason=\"{}\"; retrying in {} s", failure.getMessage(), backoff.seconds());
     }

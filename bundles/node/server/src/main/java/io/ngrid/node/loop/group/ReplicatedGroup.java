@@ -98,7 +98,7 @@ public final class ReplicatedGroup {
         this.host = host;
         this.clients = clients;
         state = new GroupState(electionCore.view().epoch(), initial.appliedIndex(), now);
-        checkpointer = new Checkpointer(store, this::compact);
+        checkpointer = new Checkpointer(store, initial, this::compact);
         lanes = GroupLanes.start(
                 laneSource,
                 log,
@@ -392,12 +392,24 @@ public final class ReplicatedGroup {
 
     /** Stops the lanes, flushes the log and closes the files. */
     public void close() {
+        close(false);
+    }
+
+    /** Closes the group because the node stops. A state that is trusted is saved first, unless the disk is full [L2]. */
+    public void saveAndClose() {
+        close(storage.full().isEmpty() && agreement.division().isEmpty());
+    }
+
+    private void close(boolean save) {
         state.stepDown();
         stop();
         try {
             if (!state.degraded) {
                 time.close(lanes.nanoTime());
                 rollbacks.close();
+                if (save) {
+                    checkpointer.saveAtClose();
+                }
             }
         } finally {
             store.close();

@@ -115,7 +115,7 @@ final class DiskAdmission {
         for (DeliveryRef ack : footprint.acks()) {
             freed += ITEM_BYTES + size(state, ack);
         }
-        long items = footprint.count(Kind.ELEMENT) + footprint.entries().size();
+        long items = footprint.count(Kind.ELEMENT) + footprint.entries().count(entry -> entry._2 >= 0);
         return freed > cost.bytes() + ITEM_BYTES * items;
     }
 

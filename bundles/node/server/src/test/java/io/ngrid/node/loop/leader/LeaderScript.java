@@ -82,6 +82,10 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     }
 
     LeaderScript(RequestLimiter admission) {
+        this(admission, SizeLimits.DEFAULT, MAPS_MAX);
+    }
+
+    LeaderScript(RequestLimiter admission, SizeLimits limits, long mapsMax) {
         this.admission = admission;
         applier = new Applier(
                 GridState.EMPTY,
@@ -99,9 +103,9 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
                 log.size(),
                 SECOND,
                 new LeaderSessions(SELF, SESSION_TIMEOUT, now),
-                SizeLimits.DEFAULT,
+                limits,
                 admission,
-                new MemoryLimits(MAPS_MAX, QueueBudget.UNLIMITED),
+                new MemoryLimits(mapsMax, QueueBudget.UNLIMITED),
                 applier.state(),
                 this,
                 this,

@@ -5,7 +5,9 @@ import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.MapAction;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,12 @@ public record MapState(
         return bytes + ENTRY_BYTES * size();
     }
 
+    /** The part of {@link #memory()} that an entry takes; 0 if the key is absent. */
+    public long memory(byte[] key) {
+        StoredValue stored = entries.get(new ByteKey(key));
+        return stored == null ? 0 : ENTRY_BYTES + key.length + stored.value().length;
+    }
+
     /** Whether a put's condition holds for the current value, which is null if the key is absent. */
     public static boolean conditionHolds(MapAction.Put put, @Nullable StoredValue before) {
         return switch (put.condition()) {
@@ -56,7 +64,7 @@ public record MapState(
         };
     }
 
-    /** The change in {@link #memory} if the entry were written. */
+    /** The change in {@link #memory()} if the entry were written. */
     public long growth(byte[] key, byte[] value) {
         StoredValue before = entries.get(new ByteKey(key));
         return before == null ? ENTRY_BYTES + key.length + value.length : (long) value.length - before.value().length;
@@ -111,27 +119,46 @@ public record MapState(
      */
     public List<MapChange> changesAfter(long index, boolean tracksRemovals) {
         String name = settings.name();
-        List<MapChange> changes = new ArrayList<>();
-        boolean fullResync = index > 0 && (!tracksRemovals || index < history.compactedIndex());
-        long from = fullResync ? 0 : index;
-        if (!fullResync) {
-            for (Map.Entry<MapHistory.KeyEvent, Boolean> removal : history.removed()) {
-                MapHistory.KeyEvent at = removal.getKey();
-                if (at.at() > index && entries.get(at.key()) == null) {
-                    changes.add(new MapChange(name, at.at(), at.key().bytes(), null));
-                }
+        if (index > 0 && (!tracksRemovals || index < history.compactedIndex())) {
+            List<MapChange> all = changesAfter(0, List.of());
+            all.add(0, new MapChange(name, Math.max(index, history.compactedIndex()), null, null));
+            return all;
+        }
+        List<MapChange> removals = new ArrayList<>();
+        for (Map.Entry<MapHistory.KeyEvent, Boolean> removal : history.removed()) {
+            MapHistory.KeyEvent at = removal.getKey();
+            if (at.at() > index) {
+                removals.add(new MapChange(name, at.at(), at.key().bytes(), null));
             }
         }
+        return changesAfter(index, removals);
+    }
+
+    /**
+     * The latest change of each key after an index, in log order.
+     *
+     * @param removals the last clear after the index, if any, and all later removals, in log order
+     */
+    public List<MapChange> changesAfter(long index, Collection<MapChange> removals) {
+        List<MapChange> changes = new ArrayList<>();
+        Map<ByteKey, MapChange> absent = new LinkedHashMap<>();
+        for (MapChange removal : removals) {
+            byte[] key = removal.key();
+            if (key == null) {
+                changes.add(removal);
+            } else if (entries.get(new ByteKey(key)) == null) {
+                absent.put(new ByteKey(key), removal);
+            }
+        }
+        changes.addAll(absent.values());
         for (Map.Entry<ByteKey, StoredValue> entry : entries) {
             StoredValue value = entry.getValue();
-            if (value.version() > from) {
-                changes.add(new MapChange(name, value.version(), entry.getKey().bytes(), value.value()));
+            if (value.version() > index) {
+                changes.add(new MapChange(
+                        settings.name(), value.version(), entry.getKey().bytes(), value.value()));
             }
         }
-        changes.sort(Comparator.comparingLong(MapChange::index));
-        if (fullResync) {
-            changes.add(0, new MapChange(name, Math.max(index, history.compactedIndex()), null, null));
-        }
+        changes.sort(Comparator.comparingLong(MapChange::index)); // stable, so a clear precedes the puts of its entry
         return changes;
     }
 
