@@ -13,6 +13,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.MemoryDisk;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -110,8 +111,12 @@ class CheckpointScheduleTest {
     void growingLogAndFreedSpaceAreSavedSoon() {
         startWithMap(6);
 
-        write(new QueueAction.Offer("orders", List.of(new byte[2 * MB])));
+        write(new QueueAction.Offer("orders", Collections.nCopies(200, new byte[MB / 100])));
         assertThat(isSavedAfter(40)).as("a log of a third of the state").isTrue();
+
+        write(new QueueAction.Poll("orders", 1));
+        write(new QueueAction.Poll("orders", 1));
+        assertThat(isSavedAfter(40)).as("a slowly consumed backlog").isFalse();
 
         write(new QueueAction.Clear("orders"));
         assertThat(isSavedAfter(40)).as("consumed elements").isTrue();

@@ -1,9 +1,11 @@
 package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.NGridConfig;
@@ -12,9 +14,13 @@ import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +82,35 @@ class MapsMemoryTest {
             assertThat(fill(map))
                     .as("recomputed from the checkpoint and the log")
                     .isNotNull();
+        }
+    }
+
+    /** Like the threads of a cache, which all evict the same oldest entry. */
+    @Test
+    void concurrentStepsSpendTheMemoryOfAnEntryOnce() {
+        try (TestCluster cluster = new TestCluster(directory, 1, NGridNodes::start)
+                .with(config -> config.mapsMemoryMax(MAX))
+                .start()
+                .awaitReady()) {
+            NGridNode node = cluster.node(1);
+            DistributedMap<String, byte[]> map = node.map("cache", Codecs.string(), Codecs.bytes());
+            assertThat(fill(map)).isNotNull();
+            int size = map.size();
+            long version = map.getVersioned("key-0").version();
+
+            List<CompletableFuture<AtomicResult>> steps = IntStream.range(0, 8)
+                    .mapToObj(i -> node.atomicallyAsync(List.of(map.removing("key-0"), map.putting("new-" + i, VALUE))))
+                    .toList();
+
+            assertThat(steps.get(0).join().isDone()).isTrue();
+            steps.stream()
+                    .skip(1)
+                    .forEach(step -> assertThatThrownBy(step::join).hasCauseInstanceOf(StorageFullException.class));
+            assertThat(map).hasSize(size);
+            assertThat(node.atomically(
+                                    map.expecting("key-0", version), map.removing("key-0"), map.putting("new-9", VALUE))
+                            .status())
+                    .isEqualTo(AtomicResult.Status.CHANGED);
         }
     }
 }

@@ -63,8 +63,7 @@ public final class BodyStore implements Bodies {
         final PendingBodies memory;
         long lastPut;
 
-        /** Whether a body in its files was released since the last freeze. */
-        boolean hasReleases;
+        final ReleasedSpace released = new ReleasedSpace();
 
         Queue(QueueStore store, AtomicLong memoryBytes) {
             this.store = store;
@@ -239,7 +238,7 @@ public final class BodyStore implements Bodies {
         Map<Long, Long> bounds = new TreeMap<>();
         queues.forEach((number, queue) -> {
             bounds.put(number, queue.lastPut);
-            queue.hasReleases = false;
+            queue.released.reset();
         });
         reclaimableBytes.set(0);
         FrozenBounds frozen = new FrozenBounds(index, epoch, time, bounds);
@@ -533,12 +532,11 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    /** The sizes of single bodies are only on disk, so all files of the queue count as reclaimable. */
     private long releaseStored(long number, Queue queue, long first, long last) {
         long released = queue.store.release(first, last);
-        if (released > 0 && !queue.hasReleases) {
-            queue.hasReleases = true;
-            reclaimableBytes.addAndGet(diskUse.byQueue().getOrDefault(number, 0L));
+        if (released > 0) {
+            long fileBytes = diskUse.byQueue().getOrDefault(number, 0L);
+            reclaimableBytes.addAndGet(queue.released.add(queue.store, first, last, fileBytes));
         }
         return released;
     }

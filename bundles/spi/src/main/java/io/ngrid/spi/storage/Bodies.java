@@ -104,7 +104,7 @@ public interface Bodies {
     long memoryBytes();
 
     /**
-     * An upper bound on the space in queue files that the next checkpoint can free. Thread-safe; no I/O, and constant time.
+     * An estimate of the space in queue files that the next checkpoint can free. Thread-safe; no I/O, and constant time.
      *
      * @return the bytes
      */

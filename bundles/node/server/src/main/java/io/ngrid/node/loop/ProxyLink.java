@@ -2,6 +2,7 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.LeaderRequests;
@@ -167,6 +168,12 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     /** Completes the calls that finished in this turn. */
     void completeCalls() {
         completions.endTurn();
+    }
+
+    @Override
+    public long previousBytes(Action action) {
+        ReplicatedGroup group = node.group();
+        return group == null ? 0 : group.state().previousBytes(action);
     }
 
     @Override

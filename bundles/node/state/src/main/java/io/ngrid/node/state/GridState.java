@@ -18,6 +18,7 @@ import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
@@ -244,6 +245,18 @@ public record GridState(
 
     public @Nullable MapState map(String name) {
         return maps.get(name).getOrNull();
+    }
+
+    /** The value of a key, or null if the key or its map does not exist. */
+    public @Nullable StoredValue value(String map, byte[] key) {
+        MapState existing = map(map);
+        return existing == null ? null : existing.entries().get(new ByteKey(key));
+    }
+
+    /** The size of the previous value that a write would return in this state; 0 if it would return none. */
+    public long previousBytes(Action action) {
+        StoredValue stored = action instanceof MapAction.OnKey write ? value(write.map(), write.key()) : null;
+        return stored == null ? 0 : stored.value().length;
     }
 
     private @Nullable SessionState session(UUID id) {

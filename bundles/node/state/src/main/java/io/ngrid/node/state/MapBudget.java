@@ -49,7 +49,7 @@ record MapBudget(long maxBytes) {
         }
         return fitsReserve(state, growth)
                 ? null
-                : message(state, "the reserve of " + reserveBytes() + " bytes for small maps is used up");
+                : message(state, "they have also used up the reserve of " + reserveBytes() + " bytes for small maps");
     }
 
     /** The overshoot of large maps does not use the reserve. It has a maximum, because steps can move entries from small maps to them. */

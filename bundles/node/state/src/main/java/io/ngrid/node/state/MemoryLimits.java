@@ -1,8 +1,10 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.util.function.Consumer;
@@ -34,6 +36,10 @@ public final class MemoryLimits {
         return budget;
     }
 
+    public boolean areMapsFull(GridState state) {
+        return maps.isFull(state);
+    }
+
     public void setBudget(QueueBudget changed) {
         budget = changed;
     }
@@ -53,7 +59,7 @@ public final class MemoryLimits {
         }
         Footprint footprint = FanOut.footprint(state, action);
         String noRoom = mapsFull ? maps.rejection(state, footprint) : null;
-        if (noRoom != null && !GatewayClaims.isExempt(state, action)) {
+        if (noRoom != null && !GatewayClaims.isExempt(state, action) && !expectsReplacedValue(state, action)) {
             return noRoom;
         }
         if (tooManyHeld && addsHeld(state, footprint)) {
@@ -63,6 +69,22 @@ public final class MemoryLimits {
                     + ". Acknowledge elements, or redrive or purge dead letters";
         }
         return ample ? null : budget.rejection(state, footprint, action, toEmpty);
+    }
+
+    /** Such a step can never take effect, and its caller needs the verdict in order to try again. */
+    private static boolean expectsReplacedValue(GridState state, Action action) {
+        if (action instanceof CompositeAction.Idempotent once) {
+            return expectsReplacedValue(state, once.action());
+        }
+        return action instanceof CompositeAction.Atomically step
+                && step.conditions().stream().anyMatch(condition -> isReplaced(state, condition));
+    }
+
+    private static boolean isReplaced(GridState state, CompositeAction.Condition expected) {
+        StoredValue current = state.value(expected.map(), expected.key());
+        return expected.version() > 0
+                && expected.version() <= state.appliedIndex()
+                && (current == null || current.version() != expected.version());
     }
 
     private static boolean addsHeld(GridState state, Footprint footprint) {

@@ -59,7 +59,7 @@ class MapBudgetTest {
             assertThat(run(put("small-" + i, "a", BUDGET.smallBytes()))).isNull();
         }
 
-        assertThat(run(put("small", "a", 200))).contains("reserve of 131072 bytes for small maps is used up");
+        assertThat(run(put("small", "a", 200))).contains("used up the reserve of 131072 bytes");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.SessionExpiredException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.collect.OrderedMap;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.LockAction;
@@ -53,6 +54,11 @@ public final class ClientProxy {
             complete(completion);
         }
 
+        /** The size of the previous value that a write would return according to this node's replica. */
+        default long previousBytes(Action action) {
+            return 0;
+        }
+
         /** Returns a new random session ID. */
         UUID newSession();
     }
@@ -83,7 +89,7 @@ public final class ClientProxy {
         maxCallBytes = limits.encodedCallBytes();
         now = nowNanos;
         reads = new ReadPipeline(limits.windowBytes(), this::sendRead);
-        writes = new WritePipeline(session, limits.windowBytes(), out::send);
+        writes = new WritePipeline(session, limits, out::send);
         handshake = new SessionHandshake(start, out::send);
         batcher = new CallBatcher(nowNanos);
         completer = new CallCompleter(
@@ -551,6 +557,7 @@ public final class ClientProxy {
                 discardCancelled(write);
             } else if (write != null && handshake.isOpen() && writes.admits(write)) {
                 write.sentNanos = now;
+                write.resultBytes = out.previousBytes(write.action);
                 writes.sendFirst(connection.generation());
             } else {
                 return;

@@ -30,6 +30,9 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     long sequence;
     /** When it was first sent with the current sequence. */
     long sentNanos;
+    /** The expected size of its result while it is in flight. */
+    long resultBytes;
+
     /** Attempts sent with the current sequence. */
     int attempts;
     /** How many of those attempts the leader has rejected. */

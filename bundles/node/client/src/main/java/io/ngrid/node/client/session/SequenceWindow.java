@@ -1,6 +1,7 @@
 package io.ngrid.node.client.session;
 
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.SizeLimits;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class SequenceWindow {
     static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
 
-    private final long maxBytes;
+    private final SizeLimits limits;
 
     /** A ring buffer indexed by sequence. The slot of a settled sequence is null. */
     private final @Nullable PendingWrite[] inFlight = new PendingWrite[MAX_OPERATIONS];
@@ -19,21 +20,27 @@ final class SequenceWindow {
     private long next = 1;
     private int size;
     private long bytes;
+    private long resultBytes;
 
     /** Cached, because every request includes the list. */
     private @Nullable List<Long> closed;
 
-    SequenceWindow(long maxBytes) {
-        this.maxBytes = maxBytes;
+    SequenceWindow(SizeLimits limits) {
+        this.limits = limits;
     }
 
     private static int slot(long sequence) {
         return (int) (sequence % MAX_OPERATIONS);
     }
 
-    /** Whether another write may be sent. One that exceeds the byte limit is sent alone. */
+    /**
+     * Whether another write may be sent. One that exceeds the byte limit is sent alone. A write that the leader would defer for the size of
+     * earlier results waits without a sequence, so that the renewals of locks can overtake it [R7].
+     */
     boolean admits(PendingWrite write) {
-        return next - floor < MAX_OPERATIONS && (size == 0 || bytes + write.bytes() <= maxBytes);
+        return next - floor < MAX_OPERATIONS
+                && (size == 0 || bytes + write.bytes() <= limits.windowBytes())
+                && resultBytes < limits.rememberedBytes();
     }
 
     void add(PendingWrite write) {
@@ -45,6 +52,7 @@ final class SequenceWindow {
         inFlight[slot(write.sequence)] = write;
         size++;
         bytes += write.bytes();
+        resultBytes += write.resultBytes;
     }
 
     @Nullable
@@ -72,6 +80,7 @@ final class SequenceWindow {
         inFlight[slot(write.sequence)] = null;
         size--;
         bytes -= write.bytes();
+        resultBytes -= write.resultBytes;
         closed = null;
         while (floor < next && get(floor) == null) {
             floor++;

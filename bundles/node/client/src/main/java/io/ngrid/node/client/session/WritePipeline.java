@@ -3,6 +3,7 @@ package io.ngrid.node.client.session;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.SizeLimits;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * write keeps its sequence until it is settled [S3].
  */
 final class WritePipeline {
-    private final long windowBytes;
+    private final SizeLimits limits;
     private final Consumer<Request> out;
     private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
@@ -23,9 +24,9 @@ final class WritePipeline {
     private SequenceWindow window;
     private int resendCount; // writes in flight that must be resent
 
-    WritePipeline(UUID session, long windowBytes, Consumer<Request> out) {
-        this.windowBytes = windowBytes;
-        this.window = new SequenceWindow(windowBytes);
+    WritePipeline(UUID session, SizeLimits limits, Consumer<Request> out) {
+        this.limits = limits;
+        this.window = new SequenceWindow(limits);
         this.session = session;
         this.out = out;
     }
@@ -44,7 +45,7 @@ final class WritePipeline {
             throw new IllegalStateException(
                     "session " + session + " ends with " + window.size() + " operations in flight");
         }
-        window = new SequenceWindow(windowBytes); // first, because it can run out of memory
+        window = new SequenceWindow(limits); // first, because it can run out of memory
         session = newSession;
         resendTimer.reset();
     }

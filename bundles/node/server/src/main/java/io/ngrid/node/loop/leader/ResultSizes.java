@@ -10,8 +10,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.StateView;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.map.StoredValue;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,11 +50,11 @@ final class ResultSizes {
     /** The size of the result, if the action follows all earlier proposals. */
     long expected(GridState state, Action action) {
         if (action instanceof MapAction.OnKey write) {
-            MapState map = state.map(write.map());
-            ByteKey key = new ByteKey(write.key());
-            StoredValue stored = map == null ? null : map.entries().get(key);
-            Unapplied coming = unapplied.isEmpty() ? null : unapplied.get(new Footprint.Entry(write.map(), key));
-            return Math.max(stored == null ? 0 : stored.value().length, coming == null ? 0 : coming.bytes);
+
+            Unapplied coming = unapplied.isEmpty()
+                    ? null
+                    : unapplied.get(new Footprint.Entry(write.map(), new ByteKey(write.key())));
+            return Math.max(state.previousBytes(write), coming == null ? 0 : coming.bytes);
         } else if (action instanceof QueueAction.Poll poll) {
             return ITEM_BYTES * Math.min(poll.max(), state.readyCount(poll.queue()));
         }

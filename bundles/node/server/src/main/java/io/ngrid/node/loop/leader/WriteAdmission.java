@@ -28,6 +28,7 @@ final class WriteAdmission {
 
     private final MemoryLimits memory;
     private final DiskAdmission disk;
+    private final MapExchanges exchanges = new MapExchanges();
     private @Nullable Rejection noQuorum;
     private @Nullable Rejection stalled;
 
@@ -67,6 +68,9 @@ final class WriteAdmission {
         if (stalled != null) {
             return stalled;
         }
+        if (!settled && exchanges.conflicts(state, action)) {
+            return MapExchanges.CONFLICT;
+        }
         return settled
                 ? null
                 : rejection(RejectReason.STORAGE_FULL, memory.rejection(state, action, cost.growth(), toEmpty));
@@ -76,6 +80,13 @@ final class WriteAdmission {
         disk.proposed(cost.bytes());
         proposal.growth = cost.growth();
         unappliedGrowth += cost.growth();
+    }
+
+    /** Notes a write that has its own entry, as every write of several keys does. */
+    void proposedAlone(GridState state, Action action, Proposal proposal) {
+        if (memory.areMapsFull(state)) {
+            exchanges.proposed(state, action, proposal);
+        }
     }
 
     private void empty(QueueState subscription) {
@@ -91,6 +102,10 @@ final class WriteAdmission {
     @Nullable
     Proposal pollDrop() {
         return unproposedDrops.poll();
+    }
+
+    void applied(GridState state) {
+        exchanges.applied(state);
     }
 
     void applied(Proposal proposal) {

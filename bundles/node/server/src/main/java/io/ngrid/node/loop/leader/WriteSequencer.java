@@ -223,6 +223,7 @@ final class WriteSequencer {
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
         admission.proposed(session.lastProposal, cost);
         proposals.add(session.lastProposal);
+        admission.proposedAlone(state, write.action(), session.lastProposal);
         resultSizes.proposed(write.action(), session.lastProposal);
         wakes.offered(session.lastProposal, write.action(), 1, state);
     }
@@ -254,6 +255,7 @@ final class WriteSequencer {
 
     void applied(GridState state) {
         resultSizes.applied(state);
+        admission.applied(state);
     }
 
     void removeClosedSessions(GridState state) {
