@@ -41,6 +41,7 @@
         <module>simulation</module>
         <module>model</module>
         <module>fuzz</module>
+        <module>sizes</module>
         <module>power</module>
         <module>benchmarks</module>
         <module>architecture</module>
