@@ -247,15 +247,15 @@
               </artifactItems>
             </configuration>
           </execution>
-          <!-- The libraries that the bundles of release 1.5.0 embed, and that its fixtures omit. These versions never change. -->
+          <!-- The libraries that the bundles of release 1.6.0 embed, and that its fixtures omit. These versions never change. -->
           <execution>
-            <id>level-10-libraries</id>
+            <id>level-11-libraries</id>
             <phase>pre-integration-test</phase>
             <goals>
               <goal>copy</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/level-10-libraries/lib</outputDirectory>
+              <outputDirectory>${project.build.directory}/level-11-libraries/lib</outputDirectory>
               <stripVersion>true</stripVersion>
               <artifactItems>
                 <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.2.20.Final</version></artifactItem>
@@ -281,15 +281,15 @@
                 <artifactItem><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>3.2.6</version></artifactItem>
                 <artifactItem><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>2.13.1</version></artifactItem>
                 <artifactItem><groupId>org.apache.qpid</groupId><artifactId>qpid-jms-client</artifactId><version>1.16.0</version>
-                  <outputDirectory>${project.build.directory}/level-10-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
+                  <outputDirectory>${project.build.directory}/level-11-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>2.0.8</version>
-                  <outputDirectory>${project.build.directory}/level-10-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
+                  <outputDirectory>${project.build.directory}/level-11-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>2.12.0</version>
-                  <outputDirectory>${project.build.directory}/level-10-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
+                  <outputDirectory>${project.build.directory}/level-11-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
                 <artifactItem><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><version>3.1.0</version>
-                  <outputDirectory>${project.build.directory}/level-10-libraries</outputDirectory><destFileName>jakarta.jms-api-3.1.0.jar</destFileName></artifactItem>
+                  <outputDirectory>${project.build.directory}/level-11-libraries</outputDirectory><destFileName>jakarta.jms-api-3.1.0.jar</destFileName></artifactItem>
                 <artifactItem><groupId>org.apache.geronimo.specs</groupId><artifactId>geronimo-jms_2.0_spec</artifactId><version>1.0-alpha-2</version>
-                  <outputDirectory>${project.build.directory}/level-10-libraries</outputDirectory><destFileName>geronimo-jms_2.0_spec-1.0-alpha-2.jar</destFileName></artifactItem>
+                  <outputDirectory>${project.build.directory}/level-11-libraries</outputDirectory><destFileName>geronimo-jms_2.0_spec-1.0-alpha-2.jar</destFileName></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

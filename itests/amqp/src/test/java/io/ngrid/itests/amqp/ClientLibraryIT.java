@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The packaged JMS client libraries. Each application runs in its own process, with nothing from the class path of the test. */
 class ClientLibraryIT {
-    private static final String LAST_RELEASE = "../processes/src/test/resources/level-10-8116bad9/jars";
+    private static final String OLDEST_RELEASE = "../processes/src/test/resources/level-10-8116bad9/jars";
 
     @TempDir
     Path directory;
@@ -115,8 +115,8 @@ class ClientLibraryIT {
     /** The old node keeps the cluster at its feature level, as during an upgrade. */
     @Test
     @Tag("slow")
-    void worksWithBothNodesOfAClusterThatHasOneOfTheLastRelease() throws Exception {
-        List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(LAST_RELEASE));
+    void worksWithBothNodesOfAClusterThatHasOneOfTheOldestSupportedRelease() throws Exception {
+        List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(OLDEST_RELEASE));
         ClientLibrary.testClassPath().stream()
                 .filter(entry -> !entry.getFileName().toString().matches("ngrid-(?!testkit|amqp-clients).*"))
                 .forEach(release::add);

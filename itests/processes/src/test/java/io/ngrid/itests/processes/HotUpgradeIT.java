@@ -93,10 +93,18 @@ class HotUpgradeIT {
         Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
         CLUSTER.followersThenLeader(node -> {
             Map<String, String> configuration = node.configuration();
-            node.run("kar:install file:" + built.file());
-            CLUSTER.replaceAllBundles(node, last, built, "ngrid", "ngrid-amqp", "ngrid-jms", "ngrid-jakarta-jms");
-            assertThat(node.configuration()).containsAllEntriesOf(configuration);
-
+            if (node == nodes.get(0)) {
+                node.run("kar:install file:" + built.file());
+                CLUSTER.replaceAllBundles(node, last, built, "ngrid", "ngrid-amqp", "ngrid-jms", "ngrid-jakarta-jms");
+                assertThat(node.configuration()).containsAllEntriesOf(configuration);
+            } else {
+                assertThat(node.run("ngrid:release-install " + built.file()))
+                        .contains("OK: the node runs " + built.version());
+                CLUSTER.assertRuns(node, last, built);
+                Map<String, String> withNewRules = node.configuration();
+                configuration.forEach((file, text) ->
+                        assertThat(withNewRules.get(file)).as(file).startsWith(text));
+            }
             jms.awaitProgress();
         });
         CLUSTER.assertLevel(Release.LAST);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -26,13 +25,15 @@ final class Level10Commands {
             case "stock-messaging" -> new MessagingFixture(node, command[1]).write();
             case "stock-temporary" -> new MessagingFixture(node, command[1]).openTemporaryQueues();
             case "outlast-temporary" -> new MessagingFixture(node, command[1]).outlastTemporaryQueues();
-            case "probe-messaging" -> {
-                List<String> lines = new ArrayList<>(OptionsProbe.of(node));
-                lines.addAll(DeliveryProbe.of(node));
-                lines.addAll(MessagingProbe.of(node));
-                Files.write(Path.of(command[1]), lines);
-            }
-            default -> throw new IllegalArgumentException(Arrays.toString(command));
+            case "probe-messaging" -> Files.write(Path.of(command[1]), probe(node));
+            default -> Level11Commands.run(node, command);
         }
+    }
+
+    static List<String> probe(NGridNode node) throws InterruptedException {
+        List<String> lines = new ArrayList<>(OptionsProbe.of(node));
+        lines.addAll(DeliveryProbe.of(node));
+        lines.addAll(MessagingProbe.of(node));
+        return lines;
     }
 }

@@ -38,6 +38,14 @@ class Level9IT extends ReleasedDataCases {
     }
 
     @Test
+    @Tag("full")
+    @Override
+    void backupRestoresOffline() throws IOException {
+        super.backupRestoresOffline();
+    }
+
+    @Test
+    @Tag("full")
     void exportImports() throws IOException {
         importCompressedExport();
 

@@ -60,8 +60,8 @@ import java.util.function.Supplier;
  * versions                                    prints "versions OWN PEER=VERSION ..."; not in an old release
  * </pre>
  *
- * <p>Ledgers have the demo's format. {@link Level5Commands}, {@link Level9Commands}, {@link Level10Commands} and
- * {@link LockCommands} have more commands.
+ * <p>Ledgers have the demo's format. {@link Level5Commands}, {@link Level9Commands}, {@link Level10Commands},
+ * {@link Level11Commands} and {@link LockCommands} have more commands.
  */
 public final class PlainNode {
     private static final String QUEUE = "orders";

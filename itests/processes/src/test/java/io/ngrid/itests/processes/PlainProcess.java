@@ -191,7 +191,8 @@ final class PlainProcess {
         String command = switch (release) {
             case FORMAT_1, LEVEL_5 -> "probe";
             case LEVEL_9 -> "probe-options";
-            case LEVEL_10, CURRENT -> "probe-messaging";
+            case LEVEL_10 -> "probe-messaging";
+            case LEVEL_11, CURRENT -> "probe-gateway";
         };
         query(command + " " + file);
         return Files.readAllLines(file);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class PromisedApiIT {
     private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
-            + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+"
+            + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+|jms\\.client\\.[^.]+"
             + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
 
     @ParameterizedTest
@@ -48,6 +48,7 @@ class PromisedApiIT {
                         "io.ngrid.amqp.AmqpConfig$Builder",
                         "io.ngrid.amqp.server.AmqpServers",
                         "io.ngrid.testing.TestNode",
+                        "io.ngrid.jms.client.NGridConnectionFactory",
                         "io.ngrid.json.JsonCodecs",
                         "io.ngrid.api.QueueListener",
                         "io.ngrid.node.NGridBackups",
@@ -83,7 +84,8 @@ class PromisedApiIT {
     }
 
     private static List<Path> current() throws IOException {
-        List<Path> jars = new ArrayList<>(List.of(RepositoryIT.jar("ngrid-testing")));
+        List<Path> jars = new ArrayList<>(
+                List.of(RepositoryIT.jar("ngrid-testing"), RepositoryIT.jar("ngrid-jakarta-jms-client")));
         for (String artifact : RepositoryIT.bundles()) {
             jars.add(RepositoryIT.jar(artifact));
         }

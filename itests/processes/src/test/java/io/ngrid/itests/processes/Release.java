@@ -24,10 +24,12 @@ enum Release {
     /** Release 1.4.0, commit 219de299. */
     LEVEL_9("level-9-219de299", 9),
     /** Release 1.5.0, commit 8116bad9. */
-    LEVEL_10("level-10-8116bad9", 10);
+    LEVEL_10("level-10-8116bad9", 10),
+    /** Release 1.6.0, commit 5224576e. */
+    LEVEL_11("level-11-5224576e", 11);
 
     /** The release before this build. Its level may equal that of this build. */
-    static final Release LAST = LEVEL_10;
+    static final Release LAST = LEVEL_11;
 
     private final String fixtures;
     private final int level;

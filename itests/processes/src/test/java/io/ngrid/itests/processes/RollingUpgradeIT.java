@@ -87,6 +87,9 @@ class RollingUpgradeIT {
         if (old.level() >= Release.LEVEL_10.level()) {
             cluster.node(number).query("stock-messaging " + prefix);
         }
+        if (old.level() >= Release.LEVEL_11.level()) {
+            cluster.node(number).query("stock-gateway " + prefix);
+        }
     }
 
     /** With an empty directory the old release starts, so only the other nodes can keep it out. */

@@ -137,7 +137,7 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     void assertRuns(ShopContainer node, Kar previous, Kar current) {
         List<String> currentUrls = Kar.urls(current.features());
         List<String> replaced = Kar.urls(previous.features()).stream()
-                .filter(url -> !currentUrls.contains(url) && !isKryo(url))
+                .filter(url -> !currentUrls.contains(url) && !isKryo(url) && !isJmsApiLink(url))
                 .toList();
         eventually().untilAsserted(() -> {
             Map<String, String> bundles = node.bundles();
@@ -167,6 +167,11 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
         Path certificates = karafs.directory().resolve("certificates");
         String tls = node.script("ngrid-tls-init", certificates.toString(), "node-1@127.0.0.1");
         assertThat(certificates).as(tls).isNotEmptyDirectory();
+    }
+
+    /** These bundles have a constant version, so Karaf keeps them under their first location. */
+    private static boolean isJmsApiLink(String url) {
+        return url.matches("mvn:io\\.ngrid/ngrid-jms/[^/]+/jar/api(11)?");
     }
 
     static boolean isKryo(String url) {

@@ -51,6 +51,11 @@ class WriteFixtures {
         writeWithTransfer(Release.LEVEL_10);
     }
 
+    @Test
+    void level11() throws IOException {
+        writeWithTransfer(Release.LEVEL_11);
+    }
+
     /** A second node takes part until it has transferred the leadership, so that the log also has a planned transfer. */
     private void writeWithTransfer(Release release) throws IOException {
         boolean messaging = release.level() >= Release.LEVEL_10.level();
@@ -58,12 +63,7 @@ class WriteFixtures {
         two.awaitLevel(release.level());
         PlainProcess second = two.awaitLeader(2);
         PlainProcess node = two.node(1);
-        node.query("stock " + DeliveryFixture.CHECKPOINT);
-        node.query("stock-options " + DeliveryFixture.CHECKPOINT);
-        if (messaging) {
-            node.query("stock-messaging " + DeliveryFixture.CHECKPOINT);
-            node.query("stock-temporary " + DeliveryFixture.CHECKPOINT);
-        }
+        stock(node, release, DeliveryFixture.CHECKPOINT);
         node.query("stock-shared checkpoint-shared");
         two.checkpoint(1);
         try (Stream<Path> files = Files.walk(two.directory().resolve("node-1"))) {
@@ -71,12 +71,7 @@ class WriteFixtures {
                     .as("shared bodies")
                     .anyMatch(file -> file.toString().endsWith(".body"));
         }
-        node.query("stock " + DeliveryFixture.TAIL);
-        node.query("stock-options " + DeliveryFixture.TAIL);
-        if (messaging) {
-            node.query("stock-messaging " + DeliveryFixture.TAIL);
-            node.query("stock-temporary " + DeliveryFixture.TAIL);
-        }
+        stock(node, release, DeliveryFixture.TAIL);
         node.query("stock-changed changed");
         second.query("deadlines changed-transfer node-1");
         node.query("outlast changed-transfer");
@@ -103,6 +98,18 @@ class WriteFixtures {
         assertThat(Files.readAllLines(hashes))
                 .as("the hash of the running node")
                 .contains(last);
+    }
+
+    private static void stock(PlainProcess node, Release release, String prefix) {
+        node.query("stock " + prefix);
+        node.query("stock-options " + prefix);
+        if (release.level() >= Release.LEVEL_11.level()) {
+            node.query("stock-gateway " + prefix);
+        }
+        if (release.level() >= Release.LEVEL_10.level()) {
+            node.query("stock-messaging " + prefix);
+            node.query("stock-temporary " + prefix);
+        }
     }
 
     /** Returns an unpacked copy of the directory. */
