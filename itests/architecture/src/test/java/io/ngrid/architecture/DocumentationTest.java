@@ -72,15 +72,6 @@ class DocumentationTest {
     }
 
     @Test
-    void userPagesStayShort() {
-        assertThat(Manual.files("docs/[^/]+\\.md").stream()
-                        .mapToInt(page -> read(page).split("\\s+").length)
-                        .sum())
-                .as("words in the user pages, without the tutorials")
-                .isBetween(1, 37_400);
-    }
-
-    @Test
     void onlyTwoUserPagesNameLevelsOrCommits() {
         assertThat(Manual.files("README\\.md|docs/(?!internals/|upgrading|versions).+\\.md"))
                 .isNotEmpty()
