@@ -108,11 +108,15 @@ final class Releases {
     }
 
     /** Fails unless the installed bundles are running, and could be installed again. */
-    void requireReplaceable(String version) {
+    void requireReplaceable(String version) throws Exception {
+        Set<String> locations = bundles(version);
         for (Bundle bundle : ours()) {
             if (!bundle.adapt(BundleStartLevel.class).isPersistentlyStarted()) {
                 throw new IllegalStateException("Karaf would start the stopped bundle " + bundle.getSymbolicName()
                         + "; start it, or uninstall its feature");
+            }
+            if (!locations.contains(bundle.getLocation())) {
+                continue; // a bundle with a constant version keeps its location in a KAR that has been removed
             }
             try {
                 open(bundle.getLocation()).close();
