@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-itests</artifactId>
-    <version>1.6.0</version>
+    <version>1.9.0</version>
   </parent>
 
   <artifactId>ngrid-itests-felix</artifactId>
@@ -162,6 +162,19 @@
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-testkit</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>biz.aQute.bnd</groupId>
+      <artifactId>biz.aQute.bndlib</artifactId>
+      <version>${bnd.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- The framework has this package, and Container would install the jar. -->
+        <exclusion>
+          <groupId>org.osgi</groupId>
+          <artifactId>org.osgi.util.tracker</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

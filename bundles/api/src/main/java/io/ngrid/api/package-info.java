@@ -5,10 +5,10 @@
  * {@link io.ngrid.api.DistributedMap}s. {@link io.ngrid.api.Codecs} has the built-in codecs, and
  * {@link io.ngrid.api.QueueConsumer} runs a listener on a queue.
  *
- * <p>This package is stable: its version changes only when the API does.
+ * <p>This package is stable: its version is the number of the release in which it last changed.
  */
 @Export
-@Version("1.5.0")
+@Version("1.9.0")
 @NullMarked
 package io.ngrid.api;
 

@@ -1,9 +1,11 @@
 package io.ngrid.management;
 
 import java.util.List;
+import org.osgi.annotation.versioning.ProviderType;
 
 /** The JMX interface of the whole cluster. Each member is documented by its {@link Description}. */
 @Description("The whole cluster, as seen from this node. Start here. Attributes are available without a quorum.")
+@ProviderType
 public interface ClusterMXBean {
     @Description("OK, or the number of findings.")
     String getAttention();

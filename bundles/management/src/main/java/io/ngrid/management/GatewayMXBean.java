@@ -2,6 +2,7 @@ package io.ngrid.management;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * The JMX interface of a gateway, such as the AMQP server. Each member is documented by its {@link Description}.
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @since 1.5
  */
 @Description("A server for remote clients on this node, and their connections. Counters start with the gateway.")
+@ProviderType
 public interface GatewayMXBean {
     @Description("Host and port that the gateway listens on, or tries to.")
     String getEndpoint();

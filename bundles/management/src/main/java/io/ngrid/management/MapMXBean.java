@@ -2,9 +2,11 @@ package io.ngrid.management;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ProviderType;
 
 /** The JMX interface of a map. Each member is documented by its {@link Description}. */
 @Description("A map of the cluster, as applied on this node.")
+@ProviderType
 public interface MapMXBean {
     @Description("Name of the map.")
     String getName();

@@ -2,9 +2,11 @@ package io.ngrid.management;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ProviderType;
 
 /** The JMX interface of a node. Each member is documented by its {@link Description}. */
 @Description("A node of the cluster. Attributes come from its latest published status.")
+@ProviderType
 public interface NodeMXBean {
     @Description("ID of the node.")
     String getNode();

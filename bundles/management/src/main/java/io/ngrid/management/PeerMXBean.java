@@ -1,7 +1,10 @@
 package io.ngrid.management;
 
+import org.osgi.annotation.versioning.ProviderType;
+
 /** The JMX interface of a peer. Each member is documented by its {@link Description}. */
 @Description("A peer, as seen from this node.")
+@ProviderType
 public interface PeerMXBean {
     @Description("ID of the peer.")
     String getPeer();

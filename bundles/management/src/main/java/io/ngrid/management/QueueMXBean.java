@@ -2,9 +2,11 @@ package io.ngrid.management;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ProviderType;
 
 /** The JMX interface of a queue. Each member is documented by its {@link Description}. */
 @Description("A queue of the cluster, as applied on this node.")
+@ProviderType
 public interface QueueMXBean {
     @Description("Name of the queue.")
     String getName();

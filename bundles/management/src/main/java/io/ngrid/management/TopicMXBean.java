@@ -1,6 +1,7 @@
 package io.ngrid.management;
 
 import java.util.List;
+import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * The JMX interface of a topic. Each member is documented by its {@link Description}.
@@ -8,6 +9,7 @@ import java.util.List;
  * @since 1.5
  */
 @Description("A topic of the cluster, as applied on this node. Each durable subscription has a Queue MBean.")
+@ProviderType
 public interface TopicMXBean {
     @Description("Name of the topic.")
     String getName();

@@ -92,6 +92,18 @@ class DocumentationTest {
     }
 
     @Test
+    void everySinceNamesARelease() {
+        Pattern since = Pattern.compile("@since (\\d+\\.\\d+)");
+
+        assertThat(read("docs/versions.md"))
+                .contains(Manual.files("bundles/.*/src/main/.*\\.java").stream()
+                        .flatMap(file -> matches(since, read(file)).stream())
+                        .map(match -> "\n| " + match.group(1) + ".0")
+                        .distinct()
+                        .toList());
+    }
+
+    @Test
     void architecturePageNamesExistingClasses() {
         assertThat(missingClasses(read(ARCHITECTURE))).isEmpty();
     }

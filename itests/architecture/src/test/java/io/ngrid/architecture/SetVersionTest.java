@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SetVersionTest {
     private static final String SCRIPT = ".ci/set-version";
     private static final List<Path> FILES =
-            Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md");
+            Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md"
+                    + "|bundles/api/bnd\\.bnd|bundles/\\w+/src/main/java/io/ngrid/\\w+/package-info\\.java");
     private static final String CURRENT = Manual.matches(
                     Pattern.compile("(?m)^  <version>(.*)</version>"), Manual.read("pom.xml"))
             .get(0)
@@ -78,19 +80,54 @@ class SetVersionTest {
     }
 
     @Test
+    void raisesTheStableBundlesWithTheApiAndKeepsItsReleasedVersions() throws Exception {
+        run("91.2.0 api", 0);
+        run("91.2.0 api", 0);
+
+        for (String module : List.of("api", "services", "jms", "jakarta-jms")) {
+            assertThat(copy.resolve("bundles/" + module + "/pom.xml")).content().contains("\n  <version>91.2.0<");
+        }
+        assertThat(copy.resolve("pom.xml"))
+                .content()
+                .contains("api.version>91.2.0<", "services.version>91.2.0<", "jms.version>91.2.0<");
+        assertThat(copy.resolve("bundles/bom/pom.xml"))
+                .content()
+                .containsIgnoringWhitespaces("ngrid-api</artifactId><version>91.2.0<");
+        assertThat(copy.resolve("bundles/api/bnd.bnd"))
+                .content()
+                .containsOnlyOnce("91.2.0")
+                .contains("Export-Package: io.ngrid.api;version=91.2.0, ", "version=1.5.0");
+        assertThat(packageInfo("api")).content().contains("@Version(\"91.2.0\")");
+        assertThat(packageInfo("management")).content().doesNotContain("91.2.0");
+    }
+
+    @Test
+    void raisesOnlyTheNamedPackage() throws Exception {
+        run("91.2.0 stable management", 0);
+
+        assertThat(packageInfo("management")).content().contains("@Version(\"91.2.0\")");
+        assertThat(packageInfo("api")).content().doesNotContain("91.2.0");
+    }
+
+    @Test
     void rejectsSnapshots() throws Exception {
         assertThat(run("91.2.3-SNAPSHOT", 2)).contains("usage");
         assertThat(copy.resolve("pom.xml")).hasSameBinaryContentAs(Manual.ROOT.resolve("pom.xml"));
+    }
+
+    private Path packageInfo(String name) {
+        return copy.resolve("bundles/" + name + "/src/main/java/io/ngrid/" + name + "/package-info.java");
     }
 
     private Path copyOf(Path file) {
         return copy.resolve(Manual.name(file));
     }
 
-    private String run(String version, int expectedStatus) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder("bash", copy.resolve(SCRIPT).toString(), version)
-                .redirectErrorStream(true)
-                .start();
+    private String run(String arguments, int expectedStatus) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("bash", copy.resolve(SCRIPT).toString()));
+        command.addAll(List.of(arguments.split(" ", -1)));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(expectedStatus);
         return output;

@@ -23,46 +23,100 @@ import java.util.stream.Stream;
 import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A new version of these bundles restarts applications, and Karaf keeps the old code of an unchanged version. So their versions must rise
- * when their classes, resources or libraries change, and only then.
+ * when their classes, resources or libraries differ from those of the last release, and only then.
  */
 class StableBundlesTest {
     private static final Path BUNDLES = Path.of("../../bundles");
+    private static final Path RELEASED = BUNDLES.resolve("versions.txt");
+
+    private record Bundle(String name, String version, String digest) {
+        @Override
+        public String toString() {
+            return name + " " + version + " " + digest;
+        }
+    }
 
     @TempDir
     private Path directory;
 
-    /** The bundle {@code jms} is derived from {@code jakarta-jms}, so the last column has only what differs. */
-    @ParameterizedTest
-    @CsvSource({
-        "kryo, kryo, kryo/bnd.bnd",
-        "api, api, ''",
-        "services, services, services/bnd.bnd",
-        "jms, jakarta-jms, jakarta-jms/bnd.bnd jms/bnd.bnd jms/src/main/manifests/api.MF jms/src/main/manifests/api11.MF"
-    })
-    void theVersionFollowsTheContent(String bundle, String module, String instructions) throws Exception {
-        List<String> recorded = Files.readAllLines(BUNDLES.resolve("versions.txt")).stream()
-                .filter(line -> line.startsWith(bundle + " "))
-                .toList();
-        String version = value(BUNDLES.resolve(bundle + "/pom.xml"), "(?s)</parent>.*?<version>");
+    @Test
+    void kryoHasANewVersionExactlyIfItHasChanged() throws Exception {
+        Bundle kryo = kryo();
+        Bundle released = released(kryo);
 
-        assertThat(value(BUNDLES.resolve(module + "/pom.xml"), "(?s)</parent>.*?<version>"))
-                .isEqualTo(version);
-        assertThat(recorded)
-                .as("bundles/versions.txt must end with this line for %s; see docs/internals/releasing.md", bundle)
-                .endsWith(bundle + " " + version + " " + digest(module, instructions));
-        assertThat(recorded.stream().map(line -> line.split(" ", -1)[1]))
-                .as("changed content needs a new version")
-                .doesNotHaveDuplicates();
-        if (recorded.size() > 1) {
-            assertThat(recorded.get(recorded.size() - 2).split(" ", -1)[2])
-                    .as("unchanged content keeps its version")
-                    .isNotEqualTo(recorded.get(recorded.size() - 1).split(" ", -1)[2]);
+        assertThat(kryo.version().equals(released.version()))
+                .as("the version must change exactly if the digest does: %s, released as %s", kryo, released)
+                .isEqualTo(kryo.digest().equals(released.digest()));
+    }
+
+    @Test
+    void theOthersHaveTheNumberOfThisReleaseExactlyIfOneHasChanged() throws Exception {
+        List<Bundle> bundles = raisedTogether();
+        String release = value(BUNDLES.resolve("../pom.xml"), "(?m)^  <version>");
+        List<Bundle> changed = bundles.stream()
+                .filter(bundle -> !bundle.digest().equals(released(bundle).digest()))
+                .toList();
+
+        for (Bundle bundle : bundles) {
+            if (changed.isEmpty()) {
+                assertThat(bundle).as("unchanged bundles keep their versions").isEqualTo(released(bundle));
+            } else {
+                assertThat(bundle.version())
+                        .as("%s differ from the last release; run .ci/set-version NEXT_RELEASE stable", changed)
+                        .isEqualTo(release)
+                        .isNotEqualTo(released(bundle).version());
+            }
         }
+        if ("write".equals(System.getProperty("ngrid.versions"))) {
+            recordAsReleased(bundles);
+        }
+    }
+
+    private void recordAsReleased(List<Bundle> bundles) throws Exception {
+        List<String> lines =
+                new ArrayList<>(List.of(Files.readAllLines(RELEASED).get(0), kryo().toString()));
+        bundles.forEach(bundle -> lines.add(bundle.toString()));
+        Files.write(RELEASED, lines);
+    }
+
+    private Bundle kryo() throws Exception {
+        return built("kryo", "kryo", "kryo/bnd.bnd");
+    }
+
+    /** The bundle {@code jms} is derived from {@code jakarta-jms}, so only its instructions are added. */
+    private List<Bundle> raisedTogether() throws Exception {
+        return List.of(
+                built("api", "api", "api/bnd.bnd"),
+                built("services", "services", "services/bnd.bnd"),
+                built(
+                        "jms",
+                        "jakarta-jms",
+                        "jakarta-jms/bnd.bnd",
+                        "jms/bnd.bnd",
+                        "jms/src/main/manifests/api.MF",
+                        "jms/src/main/manifests/api11.MF"));
+    }
+
+    private Bundle built(String name, String module, String... instructions) throws Exception {
+        assertThat(version(module)).isEqualTo(version(name));
+        return new Bundle(name, version(name), digest(module, instructions));
+    }
+
+    private static String version(String module) throws IOException {
+        return value(BUNDLES.resolve(module + "/pom.xml"), "(?s)</parent>.*?<version>");
+    }
+
+    private static Bundle released(Bundle bundle) {
+        return Manual.read(RELEASED)
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> words[0].equals(bundle.name()))
+                .map(words -> new Bundle(words[0], words[1], words[2]))
+                .findAny()
+                .orElseThrow();
     }
 
     @Test
@@ -85,7 +139,7 @@ class StableBundlesTest {
     }
 
     /** The manifest is left out, because it has the version. The classes and the instructions determine the rest of it. */
-    private String digest(String module, String instructions) throws IOException, NoSuchAlgorithmException {
+    private String digest(String module, String... instructions) throws IOException, NoSuchAlgorithmException {
         Path built = BUNDLES.resolve(module + "/target/classes");
         StringBuilder content = new StringBuilder();
         Set<Path> sources = new TreeSet<>();
@@ -97,10 +151,8 @@ class StableBundlesTest {
                 content.append(name).append(read(file).replace("\r", ""));
             }
         }
-        for (String file : instructions.split(" ", -1)) {
-            if (!file.isEmpty()) {
-                content.append(read(BUNDLES.resolve(file)).replaceAll("(?m)^#.*|\\s", ""));
-            }
+        for (String file : instructions) {
+            content.append(read(BUNDLES.resolve(file)).replaceAll("(?m)^#.*|\\s", ""));
         }
         if (module.endsWith("jms")) {
             content.append(value(BUNDLES.resolve("../pom.xml"), "<qpid-jms.javax.version>"))
