@@ -67,12 +67,14 @@ class PackageVersionsIT {
     /** The baseline allows them in provider types, but the implementations of earlier releases still resolve. */
     @Test
     void theApiGainsNoAbstractMethods() throws Exception {
-        Path oldest = FIXTURES.resolve("format-1-d84c0a2/jars/ngrid-api-1.0.0-SNAPSHOT.jar");
+        Path olderBeans = FIXTURES.resolve("level-10-8116bad9/kar/ngrid-management-1.5.0.jar");
 
-        assertThat(newAbstractMethods(lastReleased("api")))
+        assertThat(newAbstractMethods(lastReleased("api"), DistributedQueue.class))
                 .as("these need a default implementation")
                 .isEmpty();
-        assertThat(newAbstractMethods(oldest)).isNotEmpty();
+        assertThat(newAbstractMethods(olderBeans, NodeMXBean.class))
+                .as("the comparison finds them")
+                .isNotEmpty();
     }
 
     @Test
@@ -110,8 +112,8 @@ class PackageVersionsIT {
         }
     }
 
-    private static List<String> newAbstractMethods(Path older) throws Exception {
-        return baseline(API, older, jarOf(DistributedQueue.class)).packageDiff.getChildren().stream()
+    private static List<String> newAbstractMethods(Path older, Class<?> member) throws Exception {
+        return baseline(member.getPackageName(), older, jarOf(member)).packageDiff.getChildren().stream()
                 .filter(type -> type.getDelta() != Delta.ADDED)
                 .flatMap(type -> type.getChildren().stream()
                         .filter(PackageVersionsIT::isNewAbstractMethod)
