@@ -74,7 +74,8 @@ final class GatewayFixture {
     }
 
     private void send(String queue, String text) {
-        var offer = gateway.queue(queue, Codecs.bytes()).offering(text.getBytes(UTF_8));
+        var offer = gateway.queue(queue, Codecs.bytes())
+                .offering(text.getBytes(UTF_8), OfferOptions.NONE.withHeader("sender", "client"));
         assertThat(gateway.step(List.of(offer), Map.of(queue, "bytes"), List.of(mark(text)), null)
                         .join())
                 .isInstanceOf(StepResult.Committed.class);

@@ -118,6 +118,8 @@ abstract class ReleasedDataCases {
                 // Elements are loaded in the order of their offers, which level 9 has not kept for a returned dead
                 // letter.
                 .map(line -> line.replace("[second, first, third]", "[first, second, third]"))
+                // The online routes do not carry lost deliveries [Q45].
+                .map(line -> line.replaceFirst("^(losses \\S+) \\d", "$1 0"))
                 .toList();
         assertThat(preservedOnline(probe())).containsExactlyElementsOf(expected);
     }
