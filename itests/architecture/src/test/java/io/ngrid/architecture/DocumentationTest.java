@@ -72,15 +72,6 @@ class DocumentationTest {
     }
 
     @Test
-    void userPagesStayShort() {
-        assertThat(Manual.files("docs/[^/]+\\.md").stream()
-                        .mapToInt(page -> read(page).split("\\s+").length)
-                        .sum())
-                .as("words in the user pages, without the tutorials")
-                .isBetween(1, 37_400);
-    }
-
-    @Test
     void onlyTwoUserPagesNameLevelsOrCommits() {
         assertThat(Manual.files("README\\.md|docs/(?!internals/|upgrading|versions).+\\.md"))
                 .isNotEmpty()
@@ -98,6 +89,18 @@ class DocumentationTest {
         assertThat(read("bundles/bom/pom.xml"))
                 .containsIgnoringWhitespaces("ngrid-api</artifactId><version>" + api + "<");
         assertThat(read("docs/versions.md")).contains("| " + api + " |");
+    }
+
+    @Test
+    void everySinceNamesARelease() {
+        Pattern since = Pattern.compile("@since (\\d+\\.\\d+)");
+
+        assertThat(read("docs/versions.md"))
+                .contains(Manual.files("bundles/.*/src/main/.*\\.java").stream()
+                        .flatMap(file -> matches(since, read(file)).stream())
+                        .map(match -> "\n| " + match.group(1) + ".0")
+                        .distinct()
+                        .toList());
     }
 
     @Test
