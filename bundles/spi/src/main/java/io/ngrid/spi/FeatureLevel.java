@@ -26,7 +26,7 @@ package io.ngrid.spi;
  * search</td></tr>
  *   <tr><td>11</td><td>the provenance of subscriptions; lost deliveries that cost no attempt; the outcomes of
  * the sends and commits of clients; policies, and dead letters that are sent or have expired</td></tr>
- *   <tr><td>12</td><td>remembered results that are bounded in bytes</td></tr>
+ *   <tr><td>12</td><td>atomic steps that have only expectations</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -132,8 +132,8 @@ public final class FeatureLevel {
     /** A retry that was blocked by its ordering key stops a strict queue again when it is activated. */
     public static final int STRICT_RETRIES = 11;
 
-    /** The results that a session remembers are bounded in bytes. */
-    public static final int BOUNDED_RESULTS = 12;
+    /** An atomic step can consist only of expectations. */
+    public static final int EXPECTING_STEPS = 12;
 
     /** The highest level that this version supports. */
     public static final int LATEST = 12;

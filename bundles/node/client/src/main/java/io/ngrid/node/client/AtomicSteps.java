@@ -176,6 +176,10 @@ public final class AtomicSteps {
         int needed = step.level();
         // If the level is unknown, the write itself reports why there is no cluster.
         Failures.requireLevel(client, level, "atomic steps");
+        if (step.steps().isEmpty()) {
+            Failures.requireLevel(
+                    client, level, FeatureLevel.EXPECTING_STEPS, "atomic steps that have only expectations");
+        }
         if (large) {
             Failures.requireLevel(
                     client,

@@ -12,6 +12,9 @@ import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.Versioned;
 import io.ngrid.node.client.map.ClusterMap;
 import io.ngrid.node.client.queue.ClusterQueue;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.Collections;
@@ -64,6 +67,28 @@ class AtomicStepsTest {
         grid.advanceLogTime(Duration.ofSeconds(61));
         assertThat(grid.queue("later")).containsExactly("c");
         assertThatThrownBy(order::ack).isInstanceOf(StaleDeliveryException.class);
+    }
+
+    @Test
+    void stepOfOnlyExpectationsNeedsItsLevel() {
+        totals.put("k", "1");
+        List<AtomicPart> unchanged = List.of(
+                totals.expecting("absent", 0),
+                totals.expecting("k", totals.getVersioned("k").version()));
+        Action unchecked = new CompositeAction.Atomically(
+                List.of(new CompositeAction.Condition("totals", new byte[1], 0)), List.of());
+        grid.raiseLevel(FeatureLevel.EXPECTING_STEPS - 1);
+        assertThatThrownBy(() -> steps.run(null, unchanged))
+                .hasMessageContaining("lacks atomic steps that have only expectations");
+        assertThat(grid.client.write(unchecked, grid.timeoutNanos).join().result())
+                .as("the result of older releases")
+                .isEqualTo(new Result.Failed(Result.Reason.BAD_COMMAND, "an atomic step without actions"));
+
+        grid.raiseLevel(FeatureLevel.EXPECTING_STEPS);
+
+        assertThat(steps.run(null, unchanged)).isEqualTo(AtomicResult.DONE);
+        totals.put("k", "2");
+        assertThat(steps.run(null, unchanged)).isEqualTo(new AtomicResult(AtomicResult.Status.CHANGED, 1));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
+import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 /** Executes atomic steps [Q19] and the actions of idempotent producers [Q18]. */
 final class CompositeExecution implements CompositeAction.Handler {
     private final Execution execution;
+    private final int level;
     private final long index;
     private final long now;
 
-    CompositeExecution(Execution execution, long index, long now) {
+    CompositeExecution(Execution execution, int level, long index, long now) {
+        this.level = level;
         this.execution = execution;
         this.index = index;
         this.now = now;
@@ -40,7 +43,7 @@ final class CompositeExecution implements CompositeAction.Handler {
      */
     @Override
     public Result execute(CompositeAction.Atomically action) {
-        if (action.steps().isEmpty()) {
+        if (action.steps().isEmpty() && (action.conditions().isEmpty() || level < FeatureLevel.EXPECTING_STEPS)) {
             return Execution.invalid("an atomic step without actions");
         }
         for (int i = 0; i < action.conditions().size(); i++) {

@@ -224,7 +224,7 @@ final class Execution implements Action.Executor {
 
     @Override
     public CompositeAction.Handler composites() {
-        return new CompositeExecution(this, index, now);
+        return new CompositeExecution(this, level, index, now);
     }
 
     /** The node that submitted the current operation. */
