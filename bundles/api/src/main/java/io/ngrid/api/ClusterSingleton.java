@@ -10,6 +10,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * {@link NGridNode#singleton}. Calls of {@link #start} and {@link #stop} alternate on one dedicated thread, whose
  * context class loader is that of the instance.
  *
+ * <p>An instance that has stopped waits for another turn. It lets the other waiting instances go first if, in its latest
+ * run, it closed its lock, exceeded its grace period, or threw from {@code start} or {@code stop}.
+ *
  * @since 1.4
  */
 @ConsumerType

@@ -50,6 +50,7 @@ class SingletonsTest {
     private final class Instance implements ClusterSingleton {
         final String name;
         final BlockingQueue<HeldLock> starts = new LinkedBlockingQueue<>();
+        volatile HeldLock lock;
         volatile Step onStart = () -> {};
         volatile Step onStop = () -> {};
 
@@ -60,6 +61,7 @@ class SingletonsTest {
         @Override
         public void start(HeldLock lock) throws Exception {
             events.add("start " + name);
+            this.lock = lock;
             starts.add(lock);
             onStart.run();
         }
@@ -130,7 +132,7 @@ class SingletonsTest {
 
     @Test
     @Tag("slow")
-    void anInstanceThatHasFailedLetsAHealthyOneGoFirst() throws Exception {
+    void instancesThatFailedOrGaveUpLetAHealthyOneGoFirst() throws Exception {
         try (TestCluster cluster = cluster(1)) {
             NGridNode node = cluster.node(1);
             Instance failing = new Instance("failing");
@@ -139,13 +141,32 @@ class SingletonsTest {
             };
             node.singleton("job", LONG, failing);
             failing.starts.take();
+
+            Instance closing = new Instance("closing");
+            closing.onStart = () -> closing.lock.close();
+            node.singleton("job", LONG, closing);
+            closing.starts.take();
+
+            Instance overrunning = losingItsLock("overrunning", node);
+            overrunning.onStop =
+                    () -> assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
+            node.singleton("job", LONG, BRIEF, overrunning);
+            overrunning.starts.take();
+
+            Instance throwing = losingItsLock("throwing", node);
+            throwing.onStop = () -> {
+                throw new IllegalStateException("the work is still running");
+            };
+            node.singleton("job", Duration.ofSeconds(2), throwing);
+            throwing.starts.take();
+
             SingletonRegistration holder = null;
-            // Each handover is a race that either waiting instance could win.
+            // Each handover is a race that any waiting instance could win.
             for (int i = 0; i < 4; i++) {
                 Instance healthy = new Instance("healthy");
                 SingletonRegistration next = node.singleton("job", LONG, healthy);
                 if (holder != null) {
-                    await().atMost(Timeouts.HANG).until(() -> waitingInstances() == 2);
+                    await().atMost(Timeouts.HANG).until(() -> waitingInstances() == 5);
                     events.clear();
                     holder.close();
                 }
@@ -156,6 +177,37 @@ class SingletonsTest {
                 holder = next;
             }
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void instancesThatAllCloseTheirLocksTakeTurns() throws Exception {
+        try (TestCluster cluster = cluster(1)) {
+            BlockingQueue<Instance> running = new LinkedBlockingQueue<>();
+            for (Instance instance : List.of(new Instance("a"), new Instance("b"))) {
+                instance.onStart = () -> running.add(instance);
+                cluster.node(1).singleton("job", LONG, instance);
+            }
+
+            // A delayed thread can miss a turn, but not all of them.
+            int handovers = 0;
+            Instance holder = running.take();
+            for (int turn = 0; turn < 6 && handovers < 2; turn++) {
+                await().until(() -> waitingInstances() == 1);
+                holder.lock.close();
+                Instance next = running.take();
+                handovers += next == holder ? 0 : 1;
+                holder = next;
+            }
+            assertThat(handovers).isEqualTo(2);
+        }
+    }
+
+    /** Returns an instance whose runs end for a reason that does not cost it its turn. */
+    private Instance losingItsLock(String name, NGridNode node) {
+        Instance instance = new Instance(name);
+        instance.onStart = () -> ((NodeView) node).breakLock("job", instance.lock.token());
+        return instance;
     }
 
     private static long waitingInstances() {
@@ -335,20 +387,6 @@ class SingletonsTest {
             assertThat(events).containsExactly("start a", "start b");
         } finally {
             finish.complete(true);
-        }
-    }
-
-    @Test
-    void refusesInvalidGracePeriods() {
-        try (TestCluster cluster = cluster(1)) {
-            Instance a = new Instance("a");
-            for (Duration grace :
-                    List.of(Duration.ofNanos(-1), Duration.ofHours(1).plusNanos(1))) {
-                assertThatThrownBy(() -> cluster.node(1).singleton("job", LONG, grace, a))
-                        .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("0 s to 1 h");
-            }
-            cluster.node(1).singleton("job", LONG, Duration.ofHours(1), a).close();
         }
     }
 

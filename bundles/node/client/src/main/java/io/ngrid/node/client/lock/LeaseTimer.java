@@ -37,6 +37,11 @@ public final class LeaseTimer {
         return sentAt + leaseNanos - leaseNanos / MARGINS_PER_LEASE;
     }
 
+    /** The earliest time at which the cluster frees the lock. */
+    long expiry() {
+        return sentAt + leaseNanos;
+    }
+
     /** When to send the next renewal. */
     public long renewalDue() {
         return sentAt + leaseNanos / RENEWALS_PER_LEASE;

@@ -217,6 +217,11 @@ final class RenewedLock implements HeldLock {
         return List.copyOf(callbacks);
     }
 
+    /** Estimates how long the lease lasts in the cluster without another renewal. Negative once it has expired. */
+    synchronized long nanosToExpiry() {
+        return timer.expiry() - runtime.leaseClock.getAsLong();
+    }
+
     private synchronized long remainingNanos() {
         return lost || released ? 0 : timer.validUntil() - runtime.leaseClock.getAsLong();
     }

@@ -28,8 +28,11 @@ final class SingletonRunner implements SingletonRegistration {
     private static final long MAX_BACKOFF_NANOS = 30 * Waits.SECOND;
     private static final long BLOCKED_NANOS = 5 * Waits.SECOND;
 
-    /** How long an instance whose latest start has failed leaves a free lock to the others. They retry within a second. */
+    /** How long an instance that {@link #yields} leaves a free lock to the others. They retry within a second. */
     private static final long YIELD_NANOS = 3 * Waits.SECOND;
+
+    /** How long after a lock becomes free every waiting instance has tried to acquire it, even one that yields. */
+    private static final long TURN_NANOS = YIELD_NANOS + Waits.SECOND;
 
     /** How long a closing thread waits for an interrupted call. */
     private static final long INTERRUPTED_NANOS = Waits.SECOND;
@@ -48,6 +51,9 @@ final class SingletonRunner implements SingletonRegistration {
 
     private @Nullable String loggedFailure;
 
+    /** Whether the latest run has left its lock to expire. */
+    private boolean unreleased;
+
     // Guarded by this.
     private boolean closed;
     private boolean nodeClosed;
@@ -62,6 +68,9 @@ final class SingletonRunner implements SingletonRegistration {
     private TaskTimer.@Nullable Task graceTimer;
 
     private boolean overdue;
+
+    /** Whether other instances go first, because in its latest run this one failed, was overdue or closed its lock. */
+    private boolean yields;
 
     /** The lock of the current run, until it ends or the instance asks to give it up. */
     private @Nullable RenewedLock wanted;
@@ -107,17 +116,32 @@ final class SingletonRunner implements SingletonRegistration {
         runtime.singletons.add(this);
         setInterruptible(true);
         Backoff backoff = new Backoff(Waits.SECOND, MAX_BACKOFF_NANOS);
-        boolean hasFailed = false;
         while (!isClosed()) {
-            RenewedLock lock = acquire(hasFailed ? YIELD_NANOS : 0);
-            hasFailed = lock == null ? hasFailed : !serve(lock);
-            if (lock != null && !hasFailed) {
-                backoff.reset();
-            }
-            // The pause gives other instances the first chance.
-            long deadline = Waits.deadline(lock == null ? Waits.SECOND : backoff.nextNanos());
-            Waits.until(deadline, this::awaitClose);
+            RenewedLock lock = acquire(yieldNanos());
+            long pause = lock == null ? Waits.SECOND : pauseAfter(lock, serve(lock), backoff);
+            Waits.until(Waits.deadline(pause), this::awaitClose);
         }
+    }
+
+    /**
+     * The pause gives other instances the first chance. An acquisition yields only after it has found the lock held, so
+     * the pause must not end just when an unreleased lease expires.
+     */
+    private long pauseAfter(RenewedLock lock, boolean started, Backoff backoff) {
+        if (started) {
+            backoff.reset();
+        }
+        long pause = started && yieldNanos() > 0 ? TURN_NANOS : backoff.nextNanos();
+        long toExpiry = lock.nanosToExpiry();
+        return unreleased && Math.abs(toExpiry - pause) < TURN_NANOS ? toExpiry + TURN_NANOS : pause;
+    }
+
+    private synchronized long yieldNanos() {
+        return yields ? YIELD_NANOS : 0;
+    }
+
+    private synchronized void letOthersGoFirst() {
+        yields = true;
     }
 
     private @Nullable RenewedLock acquire(long yieldNanos) {
@@ -159,6 +183,7 @@ final class SingletonRunner implements SingletonRegistration {
             return started;
         } finally {
             finishStop();
+            unreleased = !stopped;
             giveUp(lock, stopped);
             setInterruptible(true);
         }
@@ -207,6 +232,7 @@ final class SingletonRunner implements SingletonRegistration {
             }
             wanted = lock;
             current = lock;
+            yields = false;
         }
         try {
             lock.start(() -> end(lock));
@@ -222,6 +248,12 @@ final class SingletonRunner implements SingletonRegistration {
             wanted = null;
             wake();
         }
+    }
+
+    /** Closing a lock that is already lost, or whose run has ended, is only cleanup. */
+    private synchronized void resign(RenewedLock lock) {
+        yields |= wanted == lock;
+        end(lock);
     }
 
     private void wake() {
@@ -288,6 +320,7 @@ final class SingletonRunner implements SingletonRegistration {
             }
             stack = stack();
             overdue = true;
+            yields = true;
             interrupt();
         }
         logBlocked(
@@ -319,6 +352,7 @@ final class SingletonRunner implements SingletonRegistration {
             call.run();
             return true;
         } catch (Throwable e) {
+            letOthersGoFirst();
             try {
                 if (!(e instanceof InterruptedException && isStart && hasEnded())) {
                     logFailure(isStart ? "start" : "stop", e);
@@ -471,7 +505,7 @@ final class SingletonRunner implements SingletonRegistration {
 
         @Override
         public void close() {
-            end(lock);
+            resign(lock);
         }
 
         @Override
