@@ -60,9 +60,9 @@ final class CurrentNode implements AutoCloseable {
     }
 
     /** After a restart, a node serves calls before its lists of queues and topics are current. Blocks for a limited time. */
-    static void catchUp(NGridNode node) {
+    static void awaitCatalog(NGridNode node) {
         if (node instanceof BundleAware current) {
-            current.catchUp();
+            current.awaitCatalog();
         }
     }
 

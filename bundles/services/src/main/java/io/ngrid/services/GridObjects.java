@@ -212,7 +212,7 @@ final class GridObjects<S> {
         if (!node.canServe()) {
             return false;
         }
-        CurrentNode.catchUp(node);
+        CurrentNode.awaitCatalog(node);
         return kind.find(node, object.name()) == null;
     }
 

@@ -164,7 +164,7 @@ final class ListenerSubscription {
                         queue.name(),
                         wanted.name());
             }
-            CurrentNode.catchUp(node);
+            CurrentNode.awaitCatalog(node);
             queue.refreshFrom(node);
         }
         wasSubscribed = isSubscribed(queue.clusterSettings());

@@ -149,7 +149,7 @@ final class TopicConsumer implements QueueConsumer {
         }
         try {
             if (consumed == null) {
-                CurrentNode.catchUp(node);
+                CurrentNode.awaitCatalog(node);
             }
             DistributedQueue<Object> queue = subscription.ensure(node);
             report.set(null);

@@ -12,6 +12,7 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
@@ -26,14 +27,17 @@ import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
@@ -481,7 +485,7 @@ class TopicListenersTest {
         AtomicBoolean current = new AtomicBoolean();
         Class<?>[] types = {NGridNode.class, BundleAware.class};
         Object behind = Proxy.newProxyInstance(getClass().getClassLoader(), types, (self, method, args) -> {
-            if (method.getName().equals("catchUp")) {
+            if (method.getName().equals("awaitCatalog")) {
                 current.set(true);
             } else if (method.getName().equals("queues") && !current.get()) {
                 return List.of();
@@ -504,6 +508,45 @@ class TopicListenersTest {
                 .asString()
                 .contains("late.cfg differs from the cluster's settings");
         assertThat(((NodeView) node).events()).allMatch(event -> event.succeeded());
+    }
+
+    /** Services before 1.9 call {@code catchUp} in the same places, which throws on a node that lags. */
+    @Test
+    @Tag("slow")
+    void subscriptionsAreRetriedIfTheWaitForTheCatalogThrows() throws Exception {
+        openNode();
+        node.createTopic(TopicSettings.of("orders", "string"));
+        Set<String> callers = ConcurrentHashMap.newKeySet();
+        Class<?>[] types = {NGridNode.class, BundleAware.class};
+        Object lagging = Proxy.newProxyInstance(getClass().getClassLoader(), types, (self, method, args) -> {
+            if (method.getName().equals("awaitCatalog") && callers.add(callerOfCurrentNode())) {
+                throw new OverloadedException("not executed: this node lags");
+            }
+            try {
+                return method.invoke(node, args);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+        grid.queues().declare(subscription("orders.filed", "string"), "filed.cfg");
+        Probe probe = new Probe(Map.of("ngrid.subscription", "billing"));
+
+        grid.bindNode((NGridNode) lagging, Map.of());
+
+        await().until(() -> topic().subscriptions().size() == 2);
+        topic().publish("first");
+        assertThat(probe.events.take()).isEqualTo("first");
+        assertThat(callers)
+                .containsExactlyInAnyOrder(
+                        GridObjects.class.getName(),
+                        TopicConsumer.class.getName(),
+                        ListenerSubscription.class.getName());
+    }
+
+    private static String callerOfCurrentNode() {
+        List<String> stack = StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName).toList());
+        return stack.get(stack.indexOf(CurrentNode.class.getName()) + 1);
     }
 
     @Test

@@ -17,6 +17,18 @@ public interface BundleAware {
     /**
      * Waits a limited time until the node's lists of queues, topics and maps include every change that was acknowledged before this call.
      *
+     * <p>Unlike {@link NGridNode#catchUp}, it returns normally if they do not, so that services can start on a node that lags.
+     *
+     * @since 1.9
+     */
+    default void awaitCatalog() {
+        catchUp();
+    }
+
+    /**
+     * The name of {@link #awaitCatalog} in the node and services bundles before 1.9. On later nodes this is {@link NGridNode#catchUp}, after
+     * whose exceptions those services retry.
+     *
      * @since 1.5
      */
     default void catchUp() {}

@@ -232,7 +232,7 @@ class NodeHandle implements NGridNode, GatewayHost {
     }
 
     @Override
-    public void catchUp() {
+    public final void catchUp() { // final, because BundleAware has a method with the same signature
         awaitAcknowledged();
     }
 

@@ -226,7 +226,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
-    public void catchUp() {
+    public void awaitCatalog() {
         var unused = statusNow();
     }
 
