@@ -48,6 +48,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * may block or make blocking calls, in which case later completions overtake it. Cancelling the future of an offer
  * stops the wait but not the operation; for polls, see {@link #pollAsync}. Do not modify the arguments of an
  * asynchronous call until its future completes, because an OSGi service defers encoding until a node is available.
+ * For the same reason, a service reports an invalid argument other than {@code null} through the future.
  *
  * <p><b>Collection methods.</b> {@code null} elements are rejected with {@link NullPointerException};
  * {@code contains(null)} and {@code remove(null)} return {@code false}. Returned elements are copies. Elements cannot

@@ -145,7 +145,8 @@ public interface NGridNode extends AutoCloseable {
      * Returns a handle for a map, which is created with the given settings if it does not exist.
      *
      * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the map exists with different settings.
+     * {@link ConfigurationException} if the map exists with different codecs or different classes. A map that has a
+     * time to live keeps it; use {@link #changeMap} to change it.
      *
      * @param settings the settings
      * @param keys the codec for the keys
@@ -200,7 +201,7 @@ public interface NGridNode extends AutoCloseable {
      * to recreate a deleted map.
      *
      * @param settings the settings of the map
-     * @throws ConfigurationException if the map exists with different settings
+     * @throws ConfigurationException if the map exists with different codecs or different classes
      * @since 1.1
      */
     default void createMap(MapSettings settings) {
@@ -328,6 +329,7 @@ public interface NGridNode extends AutoCloseable {
      *
      * @throws OverloadedException if this node does not catch up within {@code operation.timeout}
      * @throws NotExecutedException if the cluster is unavailable
+     * @throws OperationTimeoutException if the leader does not answer within {@code operation.timeout}
      * @since 1.5
      */
     default void catchUp() {
@@ -428,7 +430,8 @@ public interface NGridNode extends AutoCloseable {
      * @param parts the parts
      * @return the result; for a repeated ID, the result of the original call
      * @throws OutcomeUnknownException if the producer has already used a higher sequence number
-     * @throws IllegalArgumentException if the ID was used for a different operation
+     * @throws IllegalArgumentException if the ID was used for an offer. The parts of two atomic operations are not
+     *     compared
      * @since 1.1
      */
     default AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts) {

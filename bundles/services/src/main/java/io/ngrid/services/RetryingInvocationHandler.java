@@ -19,7 +19,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +112,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (args.length > 0
                 && args[0] instanceof Collection<?> items
                 && Collection.class.isAssignableFrom(method.getParameterTypes()[0])) {
-            args[0] = new ArrayList<>(items); // the caller may reuse it while the call waits for a node
+            // The caller may reuse it while the call waits for a node. Like a node, the copy rejects null elements.
+            args[0] = List.copyOf(items);
         }
         long timeout = timeoutNanos(method, policy, args);
         long deadline = System.nanoTime() + timeout;
@@ -355,7 +355,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (timeout instanceof Duration duration) {
             return duration.isNegative() ? 0 : duration.compareTo(MAX_TIMEOUT) > 0 ? FOREVER : duration.toNanos();
         }
-        return Math.min(((TimeUnit) timeout).toNanos((Long) Objects.requireNonNull(args[index - 1])), FOREVER);
+        long nanos = ((TimeUnit) timeout).toNanos((Long) Objects.requireNonNull(args[index - 1]));
+        return Math.max(0, Math.min(nanos, FOREVER)); // either extreme would overflow the deadline
     }
 
     /** Returns the arguments with the timeout replaced by the time that remains until the deadline. */

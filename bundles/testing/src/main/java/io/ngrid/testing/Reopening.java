@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ final class Reopening implements InvocationHandler {
 
     /** The codec of a topic, which its subscriptions share. */
     private final @Nullable Codec<?> codec;
+
+    /** A map returns the same view each time, because that of its values compares by identity. */
+    private final Map<Method, Object> views = new ConcurrentHashMap<>();
 
     // Guarded by this.
     private @Nullable NGridNode openedOn;
@@ -106,7 +110,8 @@ final class Reopening implements InvocationHandler {
         boolean isTopic = method.getReturnType() == DistributedTopic.class;
         Reopening handle = new Reopening(current, again, isTopic ? (Codec<?>) arguments[1] : null);
         var unused = handle.target(); // the call has its effect, or fails, now
-        return handle.as(method.getReturnType());
+        Object opened = handle.as(method.getReturnType());
+        return isMapView ? views.computeIfAbsent(method, view -> opened) : opened;
     }
 
     private @Nullable Object call(Method method, @Nullable Object[] arguments) throws Throwable {
