@@ -45,6 +45,7 @@
         <module>power</module>
         <module>benchmarks</module>
         <module>architecture</module>
+        <module>contracts</module>
         <module>felix</module>
         <module>amqp</module>
         <module>processes</module>

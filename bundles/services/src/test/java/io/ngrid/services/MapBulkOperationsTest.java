@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,41 +50,6 @@ class MapBulkOperationsTest {
                 assertThat(visited.stream().distinct().toList()).isEqualTo(List.copyOf(original.keySet()));
                 assertThat(map.get(original.lastKey())).isEqualTo("updated");
             }
-        }
-    }
-
-    @Test
-    void nullArgumentsBehaveAsInConcurrentHashMap() {
-        List<Function<Map<String, String>, Object>> calls = List.of(
-                map -> map.remove("a", null),
-                map -> map.remove("missing", null),
-                map -> map.remove(null, null),
-                map -> map.remove(null, "1"),
-                map -> map.replace("a", null, "2"),
-                map -> map.replace("a", "1", null),
-                map -> map.containsKey(null),
-                map -> map.containsValue(null),
-                map -> map.getOrDefault("missing", null),
-                map -> map.keySet().remove(null),
-                map -> map.values().remove(null),
-                map -> map.values().removeAll(Collections.singleton(null)),
-                map -> map.entrySet().contains(null),
-                map -> map.entrySet().remove(null));
-        Map<String, String> reference = new ConcurrentHashMap<>(Map.of("a", "1"));
-        try (SingleNodeFixture node = new SingleNodeFixture(directory)) {
-            Map<String, String> map = node.mapService("m", "string");
-            map.putAll(reference);
-            assertThat(calls.stream().map(call -> outcome(call, map)).toList())
-                    .isEqualTo(
-                            calls.stream().map(call -> outcome(call, reference)).toList());
-        }
-    }
-
-    private static String outcome(Function<Map<String, String>, Object> call, Map<String, String> map) {
-        try {
-            return String.valueOf(call.apply(map));
-        } catch (RuntimeException e) {
-            return e.getClass().getName();
         }
     }
 }

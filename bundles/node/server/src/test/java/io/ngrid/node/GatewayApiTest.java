@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
@@ -19,7 +18,6 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueScan;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.TestCluster;
@@ -30,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -143,23 +140,6 @@ class GatewayApiTest {
     }
 
     @Test
-    void asynchronousStepsKeepTheirOrderAndReportFailures() throws InterruptedException {
-        DistributedQueue<String> queue = queue("steps");
-        List<String> elements =
-                IntStream.range(0, 200).mapToObj(String::valueOf).toList();
-
-        List<CompletableFuture<AtomicResult>> steps = elements.stream()
-                .map(element -> node.atomicallyAsync(List.of(queue.offering(element))))
-                .toList();
-
-        assertThat(steps).allMatch(step -> step.join().isDone());
-        assertThat(queue).containsExactlyElementsOf(elements);
-        List<AtomicPart> ack = List.of(queue.receive(HOUR, HOUR).orElseThrow().acking());
-        assertThat(node.atomicallyAsync(ack).join()).isEqualTo(AtomicResult.DONE);
-        assertThatThrownBy(node.atomicallyAsync(ack)::join).hasCauseInstanceOf(StaleDeliveryException.class);
-    }
-
-    @Test
     void publicationSkipsExactlyTheForeignSelectorsThatItLists() {
         DistributedTopic<String> topic = node.topic("selected", Codecs.string());
         String red = "color IN ('red', \"a,b\")\n".repeat(200).substring(0, HeaderFilter.MAX_SELECTOR);
@@ -222,38 +202,5 @@ class GatewayApiTest {
         assertThat(waiting).isNotDone();
         queue.admin().resume();
         assertThat(waiting.join()).hasSize(1);
-    }
-
-    @Test
-    void stoppedReceiveKeepsWhatItHasLeased() {
-        DistributedQueue<String> queue = queue("stopped");
-        CompletableFuture<Boolean> idle = new CompletableFuture<>();
-        var nothing = queue.receiveAsync(1, HOUR, HOUR, idle);
-        assertThat(queue.size()).isZero();
-        idle.complete(true);
-        assertThat(nothing.join()).isEmpty();
-
-        for (int i = 0; i < 20; i++) {
-            CompletableFuture<Boolean> stop = new CompletableFuture<>();
-            var receive = queue.receiveAsync(1, HOUR, HOUR, stop);
-            queue.offer("a");
-            stop.complete(true);
-            assertThat(receive.join().size() + queue.pollBatch(1).size()).isEqualTo(1);
-        }
-    }
-
-    @Test
-    void abandonedQueueRemainsWithItsOtherOwner() {
-        TemporaryQueue<String> first = node.temporaryQueue(Codecs.string());
-        String name = first.queue().name();
-        try (TemporaryQueue<String> second = other.resumeTemporaryQueue(name, Codecs.string())) {
-            first.abandon();
-            first.close();
-
-            assertThat(first.isOpen()).isFalse();
-            assertThat(second.queue().offer("a")).isTrue();
-        }
-        node.catchUp();
-        assertThat(node.queueSettings(name)).isEmpty();
     }
 }

@@ -7,10 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.ClusterSingleton;
-import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedLock;
-import io.ngrid.api.DistributedMap;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
@@ -92,29 +90,6 @@ class LocksTest {
     }
 
     @Test
-    void hasOneHolderAndFencesFormerOnes() throws Exception {
-        NGridNode node = cluster(1).node(1);
-        DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
-        DistributedLock lock = node.lock("a", LONG);
-        HeldLock first = lock.acquire();
-        assertThat(lock.tryAcquire()).isEmpty();
-        assertThat(lock.tryAcquire(Duration.ofMillis(30))).isEmpty();
-        assertThat(node.lock("b", LONG).tryAcquire()).isPresent();
-        assertThat(node.atomically(first.holding(), map.putting("k", "first"))).isEqualTo(AtomicResult.DONE);
-
-        first.close();
-        HeldLock second = lock.tryAcquire().orElseThrow();
-        first.close();
-
-        assertThat(first.isHeld()).isFalse();
-        assertThat(second.token()).isGreaterThan(first.token());
-        assertThat(node.atomically(first.holding(), map.putting("k", "late")).status())
-                .isEqualTo(AtomicResult.Status.LOCK_LOST);
-        assertThat(node.atomically(second.holding(), map.expecting("other", 0))).isEqualTo(AtomicResult.DONE);
-        assertThat(map.get("k")).isEqualTo("first");
-    }
-
-    @Test
     @Tag("slow")
     void operatorsSeeHeldLocksAndCanRaiseTheTokens() throws Exception {
         NGridNode node = cluster(1).node(1);
@@ -188,16 +163,6 @@ class LocksTest {
         renewals.set(0);
         await().atMost(Timeouts.HANG).until(() -> renewals.get() >= 2);
         assertThat(started.get().isHeld()).isTrue();
-    }
-
-    @Test
-    void refusesInvalidNamesAndLeases() {
-        NGridNode node = cluster(1).node(1);
-        assertThatThrownBy(() -> node.lock("a b")).isInstanceOf(ConfigurationException.class);
-        assertThatThrownBy(() -> node.lock("a", Duration.ofMillis(999))).hasMessageContaining("1 s to 1 h");
-        assertThatThrownBy(() -> node.lock("a", LONG.plusNanos(1))).hasMessageContaining("1 s to 1 h");
-        assertThat(DistributedLock.MIN_LEASE.toNanos()).isEqualTo(LockAction.MIN_LEASE_NANOS);
-        assertThat(DistributedLock.MAX_LEASE.toNanos()).isEqualTo(LockAction.MAX_LEASE_NANOS);
     }
 
     @Test

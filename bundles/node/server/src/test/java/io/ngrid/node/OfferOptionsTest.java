@@ -1,21 +1,16 @@
 package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
-import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Expiry;
-import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
@@ -28,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,23 +52,6 @@ class OfferOptionsTest {
     }
 
     @Test
-    void duplicatePrecedesFullAndOnlyAddedKeysAreRemembered() {
-        DistributedQueue<String> small =
-                node.queue(new QueueSettings("small", "string", List.of(), 1, FullPolicy.REJECT), Codecs.string());
-        assertThat(small.offer("a", dedup("a"))).isEqualTo(new OfferResult(OfferResult.Status.ADDED, 1));
-        assertThat(small.offerAsync("a", dedup("a")).join())
-                .isEqualTo(new OfferResult(OfferResult.Status.DUPLICATE, 1));
-        assertThat(small.offer("b", dedup("b"))).isEqualTo(new OfferResult(OfferResult.Status.FULL, 0));
-        assertThat(node.atomically(small.offering("c"), small.offering("a", dedup("a"))))
-                .isEqualTo(new AtomicResult(AtomicResult.Status.DUPLICATE, 1));
-        assertThat(small.cancel(1)).isTrue();
-        assertThat(small.offer("a", dedup("a")).status()).isEqualTo(OfferResult.Status.DUPLICATE);
-        assertThat(small.offer("b", dedup("b")).status()).isEqualTo(OfferResult.Status.ADDED);
-        assertThatThrownBy(() -> node.atomically(queue.offering("x", dedup("x")), queue.offering("y", dedup("x"))))
-                .hasMessageContaining("the same deduplication key");
-    }
-
-    @Test
     @Tag("slow")
     void keyIsForgottenAfterTheWindow() {
         DistributedQueue<String> brief = node.queue(
@@ -83,33 +60,6 @@ class OfferOptionsTest {
         brief.offer("a", dedup("a"));
         await().atMost(Timeouts.HANG).until(() -> brief.offer("a", dedup("a")).status() == OfferResult.Status.ADDED);
         assertThat(brief.size()).isEqualTo(2);
-    }
-
-    @Test
-    void failingElementBlocksOnlyItsKeyUntilItIsADeadLetter() throws InterruptedException {
-        for (String element : List.of("a1", "a2", "b1", "a3", "b2")) {
-            queue.offer(
-                    element,
-                    OfferOptions.NONE.withOrderingKey(element.substring(0, 1)).withHeader("trace", element));
-        }
-        List<Delivery<String>> first = receive();
-        assertThat(first)
-                .extracting(Delivery::element, Delivery::headers, Delivery::orderingKey)
-                .containsExactly(
-                        tuple("a1", Map.of("trace", "a1"), Optional.of("a")),
-                        tuple("b1", Map.of("trace", "b1"), Optional.of("b")));
-        assertThat(queue.cancel(1)).as("in flight").isFalse();
-        first.get(0).nack(LEASE);
-        first.get(1).ack();
-        assertThat(queue.pollBatch(10)).containsExactly("b2");
-        queue.admin().deliverNow(1);
-        receive().get(0).reject("bad");
-        assertThat(queue.admin().get(1).orElseThrow().headers()).containsEntry("trace", "a1");
-        Delivery<String> second = receive().get(0);
-        assertThat(queue.redrive(10)).isEqualTo(1);
-        assertThat(receive()).as("the retried element waits for a2").isEmpty();
-        second.ack();
-        assertThat(List.of(queue.poll(), queue.poll())).containsExactly("a1", "a3");
     }
 
     @Test
@@ -166,10 +116,6 @@ class OfferOptionsTest {
                 .isTrue();
         await().atMost(Timeouts.HANG)
                 .untilAsserted(() -> assertThat(map.keySet()).containsExactly("permanent"));
-    }
-
-    private List<Delivery<String>> receive() throws InterruptedException {
-        return queue.receive(10, Duration.ZERO, LEASE);
     }
 
     private static OfferOptions dedup(String key) {

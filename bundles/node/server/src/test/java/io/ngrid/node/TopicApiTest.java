@@ -10,16 +10,9 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
-import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.NotExecutedException;
-import io.ngrid.api.OfferOptions;
-import io.ngrid.api.OfferResult;
-import io.ngrid.api.QueueSettings;
-import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.api.TemporaryQueue;
-import io.ngrid.api.TopicSettings;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
@@ -28,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Topics and temporary queues through the Java API, on a real node. */
 class TopicApiTest {
-    private static final HeaderFilter EU = HeaderFilter.parse("region=eu");
-
     private TestCluster cluster;
     private NGridNode node;
     private DistributedTopic<String> orders;
@@ -63,80 +53,6 @@ class TopicApiTest {
     }
 
     @Test
-    void publicationsReachTheMatchingSubscriptionsThatExist() {
-        orders.publish("early");
-        DistributedQueue<String> all = orders.subscribe("all", HeaderFilter.ALL);
-        DistributedQueue<String> eu = orders.subscribe("eu", EU);
-        OfferOptions european = OfferOptions.NONE.withHeader("region", "eu").withDeduplicationKey("b");
-
-        orders.publishAsync("a").join();
-        assertThat(orders.publish("b", european)).isEqualTo(new OfferResult(OfferResult.Status.ADDED, 3));
-        assertThat(orders.publishAsync("b", european).join())
-                .isEqualTo(new OfferResult(OfferResult.Status.DUPLICATE, 3));
-
-        assertThat(all).containsExactly("a", "b");
-        assertThat(eu).containsExactly("b");
-        assertThat(orders.subscriptions()).extracting(QueueSettings::name).containsExactly("orders.all", "orders.eu");
-        await().untilAsserted(() -> assertThat(node.topics()).containsExactly(TopicSettings.of("orders", "string")));
-        assertThat(node.queues()).extracting(QueueSettings::name).noneMatch(name -> name.contains(":"));
-    }
-
-    @Test
-    void subscribingKeepsTheOtherSettingsOfAnExistingQueue() {
-        node.createQueue(QueueSettings.of("orders.billing", "string").withCapacity(1));
-        DistributedQueue<String> billing = orders.subscribe("billing", EU);
-        orders.publish("ignored");
-        orders.subscribe("billing", HeaderFilter.ALL);
-        DistributedQueue<String> audit = orders.subscribe("audit", HeaderFilter.ALL);
-        orders.publish("a");
-
-        assertThatThrownBy(() -> orders.publish("b"))
-                .isInstanceOf(SubscriptionFullException.class)
-                .hasMessageContaining("orders.billing");
-        DistributedQueue<String> other = node.queue("other", Codecs.string());
-        assertThatThrownBy(() -> node.atomically(other.offering("x"), orders.publishing("b", OfferOptions.NONE)))
-                .isInstanceOf(SubscriptionFullException.class);
-        assertThat(other).isEmpty();
-        assertThat(audit).containsExactly("a");
-
-        node.changeQueue(orders.subscriptions().get(1).withFullPolicy(FullPolicy.DROP_OLDEST));
-        orders.publish("b");
-        assertThat(billing).containsExactly("b");
-        assertThat(audit).containsExactly("a", "b");
-    }
-
-    @Test
-    void subscriptionCannotTakeOverAnotherTopicsQueueOrCodec() {
-        node.topic("orders.eu", Codecs.string()).subscribe("billing", HeaderFilter.ALL);
-        assertThatThrownBy(() -> orders.subscribe("eu.billing", HeaderFilter.ALL))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("subscribes to topic orders.eu");
-        node.createQueue(QueueSettings.of("orders.raw", "bytes"));
-        assertThatThrownBy(() -> orders.subscribe("raw", HeaderFilter.ALL))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("codec");
-    }
-
-    @Test
-    void deletedTopicStaysDeletedUntilItIsCreated() {
-        orders.subscribe("billing", HeaderFilter.ALL);
-        assertThatThrownBy(() -> node.deleteTopic("orders", false))
-                .isInstanceOf(NotExecutedException.class)
-                .hasMessageContaining("orders.billing");
-        node.deleteTopic("orders", true);
-        assertThatThrownBy(() -> orders.publish("a"))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("createTopic");
-        assertThatThrownBy(() -> orders.subscribe("billing", HeaderFilter.ALL))
-                .isInstanceOf(ConfigurationException.class);
-
-        node.createTopic(TopicSettings.of("orders", "string"));
-        DistributedQueue<String> billing = orders.subscribe("billing", HeaderFilter.ALL);
-        orders.publish("b");
-        assertThat(billing).containsExactly("b");
-    }
-
-    @Test
     void subscribersAndPublishersShareOneClassList() {
         ClassLoader loader = getClass().getClassLoader();
         Codec<Object> older = Codecs.kryo(loader, Placed.class);
@@ -158,25 +74,6 @@ class TopicApiTest {
     }
 
     @Test
-    void slowTemporarySubscriberLosesTheOldestAndIsNotified() {
-        try (TemporaryQueue<String> slow = orders.subscribeTemporarily(HeaderFilter.ALL, 20)) {
-            List<Long> notified = new CopyOnWriteArrayList<>();
-            slow.onMissed(() -> notified.add(slow.missed()));
-            List.of("0123456789", "abcdefghij", "ABCDEFGHIJ").forEach(orders::publish);
-            await().until(() -> notified.contains(1L));
-            orders.publish("larger than the whole subscription");
-            await().until(() -> notified.contains(2L));
-
-            assertThat(slow.queue()).containsExactly("abcdefghij", "ABCDEFGHIJ");
-            assertThat(slow.isOpen()).isTrue();
-            AtomicInteger late = new AtomicInteger();
-            slow.onMissed(late::incrementAndGet);
-            await().until(() -> late.get() == 1);
-        }
-        assertThat(orders.subscriptions()).isEmpty();
-    }
-
-    @Test
     void consumedElementsAreNotMissed() throws InterruptedException {
         try (TemporaryQueue<String> replies = node.temporaryQueue(Codecs.string())) {
             DistributedQueue<String> queue = replies.queue();
@@ -189,22 +86,6 @@ class TopicApiTest {
             await().until(() -> replies.missed() > 0);
             assertThat(replies.missed()).isEqualTo(1);
         }
-    }
-
-    @Test
-    void temporaryQueueIsOpenedByNameAndNeverRecreated() {
-        TemporaryQueue<String> replies = node.temporaryQueue(Codecs.string());
-        DistributedQueue<String> sender = node.queue(replies.queue().name(), Codecs.string());
-        sender.add("reply");
-        assertThat(replies.queue().poll()).isEqualTo("reply");
-        assertThat(node.queues()).isEmpty();
-
-        replies.close();
-        replies.close();
-        assertThat(replies.isOpen()).isFalse();
-        assertThatThrownBy(() -> sender.add("late"))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("no longer exists");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.ngrid.services;
+package io.ngrid.contracts;
 
 import com.google.common.collect.testing.ConcurrentMapTestSuiteBuilder;
 import com.google.common.collect.testing.QueueTestSuiteBuilder;
@@ -13,6 +13,10 @@ import com.google.common.collect.testing.testers.CollectionRemoveTester;
 import com.google.common.collect.testing.testers.CollectionRetainAllTester;
 import com.google.common.collect.testing.testers.CollectionToStringTester;
 import com.google.common.collect.testing.testers.MapToStringTester;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.Durability;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.TestCluster;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,18 +24,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs Guava's contract suites for Queue, ConcurrentMap and its views, both directly on the node and through a service.
+ * Runs Guava's contract suites for Queue, ConcurrentMap and its views.
  * The suppressed tests cover deviations that are documented in DistributedQueue and DistributedMap.
  */
+@ExtendWith(SharedNodes.class)
 class JavaUtilContractsTest {
     /** A replicated queue removes elements only from its head. */
     private static final List<Method> REMOVALS = testsOf(
@@ -45,38 +53,49 @@ class JavaUtilContractsTest {
 
     private static final List<Method> MAP_TO_STRING = testsOf(MapToStringTester.class);
 
-    private static SingleNodeFixture grid;
+    /** A single node, because the suites make thousands of calls. */
+    private static Container container;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        grid = new SingleNodeFixture(directory);
+        container = new Container(
+                new TestCluster(directory, 1, NGridNodes::start)
+                        .with(config -> config.durability(Durability.OS))
+                        .start(),
+                1);
     }
 
     @AfterAll
     static void stop() {
-        grid.close();
+        container.close();
     }
 
     @TestFactory
-    Stream<DynamicNode> queue() {
-        return contractOf(grid.queue("plain"));
-    }
-
-    @TestFactory
-    Stream<DynamicNode> queueService() {
-        return contractOf(grid.queueService("service"));
+    Stream<DynamicNode> queue(Nodes nodes) {
+        return on(nodes, subject -> contractOf(subject.queue(nodes.newName())), Handle.values());
     }
 
     @TestFactory
     @Tag("slow")
-    Stream<DynamicNode> map() {
-        return contractOf(grid.map("plain"));
+    Stream<DynamicNode> map(Nodes nodes) {
+        return mapOn(nodes, Handle.PLAIN, Handle.SERVICE);
     }
 
     @TestFactory
-    @Tag("slow")
-    Stream<DynamicNode> mapService() {
-        return contractOf(grid.mapService("service", "string"));
+    @Tag("full")
+    Stream<DynamicNode> mapOnTheOtherHandles(Nodes nodes) {
+        return mapOn(nodes, Handle.BUNDLE, Handle.TEST_NODE);
+    }
+
+    private static Stream<DynamicNode> mapOn(Nodes nodes, Handle... handles) {
+        return on(nodes, subject -> contractOf(subject.map(nodes.newName(), Codecs.string())), handles);
+    }
+
+    private static Stream<DynamicNode> on(
+            Nodes nodes, Function<Subject, Stream<DynamicNode>> suite, Handle... handles) {
+        return Stream.of(handles)
+                .map(handle -> DynamicContainer.dynamicContainer(
+                        handle.name(), suite.apply(nodes.subject(handle, container))));
     }
 
     private static Stream<DynamicNode> contractOf(Queue<String> queue) {

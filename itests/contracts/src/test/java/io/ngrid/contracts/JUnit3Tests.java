@@ -1,4 +1,4 @@
-package io.ngrid.services;
+package io.ngrid.contracts;
 
 import java.util.Collections;
 import java.util.stream.Stream;

@@ -1,0 +1,44 @@
+package io.ngrid.contracts;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The methods that do not need the cluster. A new method is expected to need it, unless it is listed here. */
+final class LocalMethods {
+    /** They report what their node knows, so their results can be outdated. */
+    static final Set<String> READS = union(
+            Api.NODE.signatures("""
+                    state() canServe() reason() leader() epoch() members() featureLevel()
+                    queues() topics() maps() queueSettings(String)"""), Api.TOPIC.signatures("subscriptions()"), Api.MAP.signatures("getLocal(Object)"));
+
+    /** They start something that waits for the cluster in the background, or do not depend on it. */
+    static final Set<String> OTHERS = union(
+            Api.NODE.signatures("""
+                    id() cluster() addListener(NGridListener) removeListener(NGridListener)
+                    queue(String,Codec) queue(QueueSettings,Codec) topic(String,Codec) topic(TopicSettings,Codec)
+                    map(String,Codec,Codec) map(MapSettings,Codec,Codec) lock(String) lock(String,Duration)
+                    singleton(String,ClusterSingleton) singleton(String,Duration,ClusterSingleton)
+                    singleton(String,Duration,Duration,ClusterSingleton)"""),
+            Api.QUEUE.signatures("""
+                    name() admin() resume(Delivery) equals(Object) hashCode()
+                    consume(ConsumerSettings,QueueListener) closeOnBundleStop(QueueConsumer,Class)"""),
+            Api.TOPIC.signatures("name()"),
+            Api.MAP.signatures("name()"),
+            Api.LOCK.signatures("name()"));
+
+    /** They always throw {@link UnsupportedOperationException}. */
+    static final Set<String> UNSUPPORTED = union(
+            Api.QUEUE.signatures("remove(Object) removeAll(Collection) retainAll(Collection) removeIf(Predicate)"));
+
+    private LocalMethods() {}
+
+    static boolean contains(String signature) {
+        return READS.contains(signature) || OTHERS.contains(signature) || UNSUPPORTED.contains(signature);
+    }
+
+    @SafeVarargs
+    private static Set<String> union(Stream<String>... lists) {
+        return Stream.of(lists).flatMap(list -> list).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,63 @@
+package io.ngrid.contracts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NotExecutedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Every method on a node whose peers are down. The test node is omitted, because it always has a quorum. */
+@Tag("slow")
+class NoQuorumTest {
+    private static final String ACQUIRE = "DistributedLock.acquire()";
+
+    /** No call can succeed, so its outcome does not depend on the speed of the machine. */
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
+
+    @Test
+    void localMethodsWorkAndAllOthersAreNotExecuted() throws Exception {
+        try (Nodes nodes = new Nodes()) {
+            Container alone = nodes.restarting;
+            SampleCalls calls = SampleCalls.prepare(alone.plain(), "sample");
+            List.of(alone, nodes.follower, nodes.leader).forEach(Container::stop);
+            alone.restart(TIMEOUT);
+
+            SoftAssertions softly = new SoftAssertions();
+            List<Future<Object>> acquisitions = new ArrayList<>();
+            for (Handle handle : EnumSet.complementOf(EnumSet.of(Handle.TEST_NODE))) {
+                Subject subject = alone.subject(handle);
+                acquisitions.add(Concurrently.start(() -> calls.outcome(subject, ACQUIRE)));
+                Concurrently.map(
+                                SampleCalls.signaturesExcept(Set.of(ACQUIRE)), method -> calls.outcome(subject, method))
+                        .forEach((method, outcome) -> softly.assertThat(outcome)
+                                .as("%s on %s", method, handle)
+                                .isInstanceOf(expected(method)));
+                assertThat(subject.node().canServe()).isFalse();
+                assertThat(subject.node().leader()).isEmpty();
+                assertThat(subject.node().reason()).isNotEmpty();
+            }
+            softly.assertAll();
+
+            assertThat(acquisitions).as("acquire waits for the cluster").noneMatch(Future::isDone);
+            alone.stop();
+            for (Future<Object> acquisition : acquisitions) {
+                assertThat(acquisition.get()).isInstanceOf(NodeClosedException.class);
+            }
+        }
+    }
+
+    private static Class<?> expected(String method) {
+        if (LocalMethods.UNSUPPORTED.contains(method)) {
+            return UnsupportedOperationException.class;
+        }
+        return LocalMethods.contains(method) ? String.class : NotExecutedException.class;
+    }
+}
