@@ -27,6 +27,14 @@ final class LocalMethods {
             Api.MAP.signatures("name()"),
             Api.LOCK.signatures("name()"));
 
+    /** They need the cluster only if their node does not know the queue, topic or map yet. */
+    static final Set<String> ON_KNOWN_OBJECTS = union(
+            Api.QUEUE.signatures("offering(Object) offering(Object,Duration) offering(Object,OfferOptions)"),
+            Api.TOPIC.signatures("publishing(Object,OfferOptions)"),
+            Api.MAP.signatures("""
+                    putting(Object,Object) putting(Object,Object,Expiry) removing(Object) expecting(Object,long)
+                    addListener(MapListener) addListener(MapListener,long) addListener(MapListener,MapPosition)"""));
+
     /** They always throw {@link UnsupportedOperationException}. */
     static final Set<String> UNSUPPORTED = union(
             Api.QUEUE.signatures("remove(Object) removeAll(Collection) retainAll(Collection) removeIf(Predicate)"));
@@ -34,7 +42,7 @@ final class LocalMethods {
     private LocalMethods() {}
 
     static boolean contains(String signature) {
-        return READS.contains(signature) || OTHERS.contains(signature) || UNSUPPORTED.contains(signature);
+        return READS.contains(signature) || OTHERS.contains(signature) || ON_KNOWN_OBJECTS.contains(signature);
     }
 
     @SafeVarargs

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.spi.view.NodeView;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -13,6 +15,7 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Every method on a node whose peers are down. The test node is omitted, because it always has a quorum. */
 @Tag("slow")
@@ -23,10 +26,13 @@ class NoQuorumTest {
     private static final Duration TIMEOUT = Duration.ofMillis(200);
 
     @Test
-    void localMethodsWorkAndAllOthersAreNotExecuted() throws Exception {
+    void localMethodsWorkAndAllOthersAreNotExecuted(@TempDir Path directory) throws Exception {
         try (Nodes nodes = new Nodes()) {
             Container alone = nodes.restarting;
             SampleCalls calls = SampleCalls.prepare(alone.plain(), "sample");
+            alone.plain().catchUp();
+            // A backup takes a checkpoint. The one at a stop has a time limit, which a busy machine can exceed.
+            ((NodeView) alone.plain()).backup(directory.resolve("backup"), progress -> {});
             List.of(alone, nodes.follower, nodes.leader).forEach(Container::stop);
             alone.restart(TIMEOUT);
 
@@ -40,6 +46,8 @@ class NoQuorumTest {
                         .forEach((method, outcome) -> softly.assertThat(outcome)
                                 .as("%s on %s", method, handle)
                                 .isInstanceOf(expected(method)));
+                assertThat(calls.outcome(subject, "DistributedMap.getLocal(Object)"))
+                        .isEqualTo(SampleCalls.OLD);
                 assertThat(subject.node().canServe()).isFalse();
                 assertThat(subject.node().leader()).isEmpty();
                 assertThat(subject.node().reason()).isNotEmpty();
