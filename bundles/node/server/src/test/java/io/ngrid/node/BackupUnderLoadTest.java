@@ -127,6 +127,11 @@ class BackupUnderLoadTest {
                     .isBetween(
                             Arrays.stream(before.get(0)).sum(),
                             nodes.node(1).queue("numbers", Codecs.string()).sizeAsLong());
+
+            // A node keeps a log tail at its stop only if no map has changed since its last checkpoint.
+            ((NodeView) nodes.node(1)).backup(directory.resolve("checkpoint"), line -> {});
+            nodes.node(1).queue("numbers", Codecs.string()).addAll(List.of("tail 1", "tail 2"));
+            nodes.node(1).catchUp();
         } finally {
             stopped.set(true);
             threads.shutdownNow();
