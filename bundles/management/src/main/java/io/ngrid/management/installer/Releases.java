@@ -222,7 +222,7 @@ final class Releases {
         return of(version).getURI();
     }
 
-    /** Fails if {@link #install} could not hide the higher releases. */
+    /** Fails if {@link #install} could not hide the releases that outrank this one. */
     void requireRemovableAbove(String version) throws Exception {
         for (URI higher : above(uri(version))) {
             Optional<Repository> other = naming(higher);
@@ -243,9 +243,14 @@ final class Releases {
     private List<URI> above(URI release) throws Exception {
         Version limit = version(features().createRepository(release));
         return all().stream()
-                .filter(other -> version(other).compareTo(limit) > 0)
+                .filter(other -> outranks(version(other), limit))
                 .map(Repository::getURI)
                 .toList();
+    }
+
+    /** Karaf takes a bundle that two releases share from the one whose version is higher as text, so it also prefers 1.9 to 1.10. */
+    private static boolean outranks(Version other, Version wanted) {
+        return other.compareTo(wanted) > 0 || other.toString().compareTo(wanted.toString()) > 0;
     }
 
     private static Version version(Repository release) {

@@ -49,7 +49,7 @@ class OldReleaseUpgradeIT {
         restart(old, built);
 
         Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
-        upgradeWithNewApi(built, NextKar.withNewApi(built, CLUSTER.directory()));
+        installWithNewApi(built, NextKar.withNewApi(built, CLUSTER.directory()));
 
         CLUSTER.assertNothingLostAndEachOrderBilledOnce();
         assertNothingRepeated.run();
@@ -93,6 +93,18 @@ class OldReleaseUpgradeIT {
             }
             node.holdHandlers();
             CLUSTER.replaceAllBundles(node, from, to, "ngrid");
+            assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
+        });
+    }
+
+    /** Only the installer can replace a release whose version is higher as text, such as 1.9 with 1.10. */
+    private static void installWithNewApi(Kar from, Kar to) throws IOException {
+        CLUSTER.followersThenLeader(node -> {
+            int drained = node.journal(Journal.DRAINED).size();
+            node.holdHandlers();
+            node.run("ngrid:release-install " + to.file());
+            node.releaseHandlers();
+            CLUSTER.assertRuns(node, from, to);
             assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
         });
     }
