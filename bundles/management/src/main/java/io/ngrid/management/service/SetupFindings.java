@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The findings about the files and workers of a container. */
+/** The findings about the files, workers and listeners of a container. */
 final class SetupFindings {
     static final String CODEC_MISSING = "codec-missing";
 
@@ -64,6 +64,13 @@ final class SetupFindings {
                         node,
                         problem,
                         "Change the component, and build its bundle again. A queue is a Collection, so bnd takes such a reference for a list of services.");
+            case LISTENER_FAILING ->
+                warning(
+                        "listener-failing",
+                        node,
+                        problem,
+                        "That node's log has the exception, under listener_failed. Remove its cause, or correct or close the listener."
+                                + " The change is retried at least once a minute.");
             case FILE_IGNORED ->
                 warning(
                         "file-ignored",

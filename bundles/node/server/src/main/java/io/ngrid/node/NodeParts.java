@@ -73,7 +73,7 @@ final class NodeParts {
         this.clients = new BundleClients(client, callbacks, timeoutNanos);
         this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, leaseClock);
         this.temporaries = new TemporaryQueues(config.nodeId(), client, timeoutNanos, listenerThreads);
-        this.management = new ManagementAgent(config, engine, locks::overdueSingletons, savesEvents);
+        this.management = new ManagementAgent(config, engine, locks::overdueSingletons, listenerThreads, savesEvents);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }

@@ -2,6 +2,7 @@ package io.ngrid.spi.callback;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -21,7 +22,17 @@ public final class ListenerThread implements AutoCloseable {
         void run() throws Exception;
     }
 
+    /**
+     * An event that a listener has failed to handle, and that is still being retried.
+     *
+     * @param source what it listens to
+     * @param listener the name of its class
+     * @param error the class name of the latest exception
+     */
+    public record Retry(String source, String listener, int failures, String error) {}
+
     private final ListenerThreads owner;
+    private final String source;
     private final Class<?> type;
     private final String description;
     private final Runnable deliver;
@@ -29,6 +40,8 @@ public final class ListenerThread implements AutoCloseable {
     private final Thread thread;
     private final CallbackLog log = new CallbackLog();
     private volatile boolean closed;
+    private volatile int failures;
+    private volatile String lastError = "";
 
     // Guarded by this.
     private boolean signalled;
@@ -47,6 +60,7 @@ public final class ListenerThread implements AutoCloseable {
      */
     public ListenerThread(ListenerThreads owner, String source, Object listener, Runnable deliver, Runnable cleanUp) {
         this.owner = owner;
+        this.source = source;
         this.type = listener.getClass();
         this.deliver = deliver;
         this.cleanUp = cleanUp;
@@ -100,6 +114,7 @@ public final class ListenerThread implements AutoCloseable {
             call.run();
             return true;
         } catch (Throwable e) {
+            lastError = e.getClass().getName();
             if (!closed) {
                 log.failure("listener_failed", e, description + ": " + consequence.get());
             }
@@ -109,6 +124,20 @@ public final class ListenerThread implements AutoCloseable {
                 inUnreportedCall = false;
             }
         }
+    }
+
+    /**
+     * Publishes how often the current event has failed, for {@link ListenerThreads#retries}. Only on this thread.
+     *
+     * @param count 0 once the listener has handled it
+     */
+    public void reportFailures(int count) {
+        failures = count;
+    }
+
+    Optional<Retry> retry() {
+        int count = failures;
+        return count == 0 ? Optional.empty() : Optional.of(new Retry(source, type.getName(), count, lastError));
     }
 
     /**

@@ -43,6 +43,15 @@ public final class ListenerThreads implements AutoCloseable {
         running.remove(listener);
     }
 
+    /**
+     * Lists the open listeners that have reported failures of their current event.
+     *
+     * @return them in no particular order
+     */
+    public List<ListenerThread.Retry> retries() {
+        return running.stream().flatMap(listener -> listener.retry().stream()).toList();
+    }
+
     private void watch() {
         while (!closed) {
             running.forEach(listener -> listener.logIfBlocked(BLOCKED_AFTER));

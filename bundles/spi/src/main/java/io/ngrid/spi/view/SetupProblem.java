@@ -22,6 +22,8 @@ public record SetupProblem(Kind kind, String subject, String name, String detail
         /** A worker waits for a queue that does not exist. */
         QUEUE_MISSING,
         /** A component expects a queue in a field or constructor parameter, which Declarative Services takes for a list of services. */
-        QUEUE_NOT_INJECTED
+        QUEUE_NOT_INJECTED,
+        /** A map listener keeps failing on one change. */
+        LISTENER_FAILING
     }
 }

@@ -11,6 +11,7 @@ import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
@@ -71,6 +72,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final NodeEngine engine;
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
+    private final ListenerThreads listeners;
     private final EventLog events = new EventLog();
     private final OutageEvents outages = new OutageEvents(events, this::audit);
     private final @Nullable EventFile file;
@@ -94,7 +96,9 @@ public final class ManagementAgent implements AutoCloseable {
             NGridConfig config,
             NodeEngine engine,
             Supplier<List<OverdueSingleton>> overdueSingletons,
+            ListenerThreads listeners,
             boolean savesEvents) {
+        this.listeners = listeners;
         this.config = config;
         this.engine = engine;
         this.overdueSingletons = overdueSingletons;
@@ -211,15 +215,14 @@ public final class ManagementAgent implements AutoCloseable {
         problems = source;
     }
 
-    private List<SetupProblem> problems() {
+    private Stream<SetupProblem> containerProblems() {
         return problems.get().stream()
                 .limit(MAX_PROBLEMS)
                 .map(problem -> new SetupProblem(
                         SetupProblem.Kind.valueOf(problem.kind().name()),
                         problem.subject(),
                         Printable.value(problem.name()),
-                        bounded(problem.detail(), MAX_DETAIL)))
-                .toList();
+                        bounded(problem.detail(), MAX_DETAIL)));
     }
 
     /** See {@link NodeView#holders}. */
@@ -284,7 +287,8 @@ public final class ManagementAgent implements AutoCloseable {
                         .limit(Consumers.MAX_REPORTED)
                         .toList(),
                 overdueSingletons.get(),
-                problems(),
+                Stream.concat(containerProblems(), FailingListeners.of(listeners))
+                        .toList(),
                 policies.get());
         reports.put(status.node(), new Received(report, now));
         Set<NodeId> known =

@@ -70,11 +70,13 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     @Override
     public void accept(MapChange change) throws InterruptedException {
         backoff.reset();
-        while (!attempt(change)) {
+        for (int failures = 1; !attempt(change); failures++) {
+            thread.reportFailures(failures);
             if (!thread.backOff(Duration.ofNanos(backoff.nextNanos()))) {
                 throw new InterruptedException("the listener is closed");
             }
         }
+        thread.reportFailures(0);
         decoded = SKIP;
     }
 
