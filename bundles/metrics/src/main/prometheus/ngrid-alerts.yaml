@@ -292,7 +292,7 @@ groups:
           severity: warning
         annotations:
           summary: "The maps of {{ or $labels.cluster_name $labels.job }} use at least 90 % of their memory."
-          description: Remove entries, set a ttl, or raise maps.memory.max on all nodes.
+          description: Remove entries, clear a map, or raise maps.memory.max on all nodes. The finding names the largest maps.
 
       - alert: NGridGatewayProblem
         expr: ngrid_gateway_problem == 1
@@ -341,7 +341,8 @@ groups:
             (
               ngrid_findings{
                 code!~"forming|no-leader|writes-refused|node-degraded|node-refused|node-lagging|node-memory|disk-full|disk-low|certificate",
-                code!~"file-refused|listener-refused|gateway|subscription-full|queue-full|maps-memory|no-consumer|paused|dead-letters"}
+                code!~"file-refused|listener-refused|gateway|subscription-full|queue-full|no-consumer|paused|dead-letters"}
+              unless ngrid_findings{code="maps-memory", severity="warning"}
               unless ngrid_findings{subject="queue", code=~"key-blocked|handler-hung|retrying|stalled|not-selected|codec-missing|queue-memory|queue-disk"}
             ) * on (job, namespace, cluster, instance) group_left (cluster_name) ngrid:node)
         for: 3m

@@ -471,7 +471,7 @@ tests:
           - exp_labels: {job: ngrid, severity: warning}
             exp_annotations:
               summary: The maps of ngrid use at least 90 % of their memory.
-              description: Remove entries, set a ttl, or raise maps.memory.max on all nodes.
+              description: Remove entries, clear a map, or raise maps.memory.max on all nodes. The finding names the largest maps.
   - interval: 1m
     input_series:
       - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 1x40}
@@ -625,3 +625,18 @@ tests:
               description: The console and ngrid:findings describe it, and what to do.
       - {alertname: NGridQueueStuck, eval_time: 25m, exp_alerts: []}
       - {alertname: NGridFinding, eval_time: 25m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_findings{job="ngrid",instance="a",code="maps-memory",subject="cluster",severity="warning"}', values: 1x20 stale}
+      - {series: 'ngrid_findings{job="ngrid",instance="a",code="maps-memory",subject="cluster",severity="critical"}', values: _x21 1x19}
+    alert_rule_test:
+      - {alertname: NGridFinding, eval_time: 15m, exp_alerts: []}
+      - alertname: NGridFinding
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, code: maps-memory, subject: cluster, severity: critical}
+            exp_annotations:
+              summary: "The cluster ngrid has the finding maps-memory."
+              description: The console and ngrid:findings describe it, and what to do.

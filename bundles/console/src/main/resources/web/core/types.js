@@ -4,8 +4,8 @@
 /** @typedef {{user: string, role: Role}} Session */
 /** @typedef {{samples: number, p50Micros: number, p90Micros: number, p99Micros: number, maxMicros: number}} Latency */
 /** @typedef {{format: "TEXT" | "JSON" | "HEX", text: string, sizeBytes: number, truncated: boolean, note: string}} Content */
-/** @typedef {{name: string, keyCodec: string, valueCodec: string, size: number, bytes: number, ttlMillis: number}} MapSummary */
-/** @typedef {{key: string, version: number, value: Content}} Entry */
+/** @typedef {{name: string, keyCodec: string, valueCodec: string, size: number, bytes: number, ttlMillis: number, memoryBytes: number}} MapSummary */
+/** @typedef {{key: string, version: number, value: Content, ttlMillis: number}} Entry */
 /** @typedef {Record<string, string>} Settings */
 /** @typedef {{key: string, description: string, defaultValue: string, choices: string[], open: boolean}} SettingField */
 

@@ -1,10 +1,10 @@
 import { get, monitor, post } from "../core/api.js";
 import { exact, h } from "../core/dom.js";
-import { bytes, count } from "../core/format.js";
+import { bytes, count, duration } from "../core/format.js";
 import { Resource } from "../core/resource.js";
 import { go, link, linkHere, parameter } from "../core/route.js";
 import { contentViewer } from "../parts/content.js";
-import { ask } from "../parts/dialogs.js";
+import { ask, confirmation } from "../parts/dialogs.js";
 import { drawer } from "../parts/drawer.js";
 import { fetched, polled } from "../parts/loaded.js";
 import { forwardPaging } from "../parts/paging.js";
@@ -43,18 +43,30 @@ export function mapView(context) {
     context.may("manager") &&
     [summary.data?.map.keyCodec, summary.data?.map.valueCodec].every((codec) => TEXT_CODECS.includes(codec ?? ""));
 
+  /**
+   * An edit writes the text back, so that must be the whole value. A text area would drop carriage returns.
+   * @param {Entry} entry
+   */
+  const editable = ({ value }) =>
+    summary.data?.map.valueCodec !== "ngrid.amqp" &&
+    value.format !== "HEX" &&
+    !value.truncated &&
+    !value.text.includes("\r");
+
   function drawEntry() {
     panel.show(parameter("key") === undefined ? undefined : `Entry of ${map}`, () =>
       fetched(found, context.changed, ({ entry, content }) => [
         facts([
           ["Key", h("span.mono", null, exact(entry.key))],
           ["Version", entry.version],
+          ["Expires", entry.ttlMillis < 0 ? "never" : `in ${duration(entry.ttlMillis)}`],
         ]),
         content(),
         writable() &&
           h(
             "div.row",
             null,
+            editable(entry) && button("Edit", () => edit(context, entry)),
             button("Remove", () => remove(context, entry.key, panel.close), { kind: "danger" }),
           ),
       ]),
@@ -76,11 +88,15 @@ export function mapView(context) {
       drawEntry();
     },
     render: () =>
-      polled(summary, ({ map: { size, bytes: used } }) => [
+      polled(summary, ({ map: { size, bytes: used, memoryBytes } }) => [
         heading(
           map,
-          [`${entries(size)} · ${bytes(used)} · `, h("a", { href: link("events", "", { q: map }) }, "events")],
+          [
+            `${entries(size)} · ${bytes(used)} · ${bytes(memoryBytes)} of memory · `,
+            h("a", { href: link("events", "", { q: map }) }, "events"),
+          ],
           writable() && button("Put", () => put(context), { icon: "plus" }),
+          context.may("manager") && button("Clear", () => clear(context, size), { kind: "danger" }),
           deleteButton(context, "map", size > 0 ? entries(size) : ""),
         ),
         h(
@@ -141,13 +157,44 @@ function keyList({ keys, next }) {
 function put(context) {
   ask(context, {
     title: `Put an entry into ${context.name}`,
-    text: "If the key exists, its value is replaced.",
+    text: "If the key exists, its value is replaced and its expiry is kept.",
     fields: [
       { name: "key", label: "Key", required: true },
       { name: "value", label: "Value", multiline: true },
     ],
     confirm: "Put",
-    run: (entry) => post("map/put", { map: context.name, ...entry }).then(() => `Put an entry into ${context.name}.`),
+    run: (entry) =>
+      post("map/put", { map: context.name, ...entry, keepExpiry: "true" }).then(
+        () => `Put an entry into ${context.name}.`,
+      ),
+  });
+}
+
+/** @type {(context: Context, entry: Entry) => void} */
+function edit(context, { key, value: current }) {
+  ask(context, {
+    title: `Edit this entry of ${context.name}`,
+    text: ["The key ", h("span.mono", null, exact(key)), " keeps its expiry."],
+    fields: [{ name: "value", label: "New value", value: current.text, multiline: true }],
+    confirm: "Save",
+    run: ({ value }) =>
+      post("map/put", { map: context.name, key, value, keepExpiry: "true" }).then(({ result }) =>
+        result === "added"
+          ? "The entry had expired or been removed, and was added again."
+          : `Changed an entry of ${context.name}.`,
+      ),
+  });
+}
+
+/** @type {(context: Context, size: number) => void} */
+function clear(context, size) {
+  ask(context, {
+    title: `Clear ${context.name}?`,
+    text: `This removes all entries, currently ${count(size)}. The map and its settings are kept. It cannot be undone.`,
+    fields: [confirmation(context.name)],
+    confirm: "Clear",
+    danger: true,
+    run: () => post("map/clear", { map: context.name }).then(() => `Cleared ${context.name}.`),
   });
 }
 

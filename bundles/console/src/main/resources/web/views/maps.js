@@ -28,9 +28,15 @@ const COLUMNS = [
   { title: "Entries", kind: "number", sort: { id: "size", by: (map) => map.size }, cell: (map) => amount(map.size) },
   {
     title: "Size",
-    kind: "number",
+    kind: "number secondary",
     sort: { id: "bytes", by: (map) => map.bytes },
     cell: (map) => amount(map.bytes, bytes),
+  },
+  {
+    title: "Memory",
+    kind: "number",
+    sort: { id: "memory", by: (map) => map.memoryBytes },
+    cell: (map) => amount(map.memoryBytes, bytes),
   },
 ];
 

@@ -23,6 +23,14 @@ public interface MapMXBean {
     @Description(value = "Total size of the keys and values.", unit = "bytes")
     long getBytes();
 
+    /**
+     * The size, and an overhead for each entry.
+     *
+     * @since 1.9
+     */
+    @Description(value = "Memory that counts against maps.memory.max.", unit = "bytes")
+    long getMemoryBytes();
+
     @Description("Puts since the map was created.")
     long getPuts();
 
@@ -40,6 +48,23 @@ public interface MapMXBean {
             "WARNING: overwrites data. Puts a value and returns the previous one, or null. Requires the string, bytes, json or ngrid.amqp codec.")
     @Nullable
     String putText(@Description("The key.") String key, @Description("The new value.") String value);
+
+    /**
+     * A new entry gets the default time to live.
+     *
+     * @since 1.9
+     */
+    @Description("WARNING: overwrites data. Like putText, but an existing entry keeps its expiry.")
+    @Nullable
+    String putTextKeepingExpiry(@Description("The key.") String key, @Description("The new value.") String value);
+
+    /**
+     * The map and its settings remain.
+     *
+     * @since 1.9
+     */
+    @Description("WARNING: loses data. Removes all entries of this map on all nodes.")
+    void clear();
 
     @Description(
             "WARNING: loses data. Removes a key and returns its value, or null. Requires the string, bytes, json or ngrid.amqp key codec.")
@@ -67,14 +92,14 @@ public interface MapMXBean {
 
     @Description(
             value =
-                    "Shows an entry with its version. A Kryo value is shown by its fields if a bundle on this node has opened the map with its classes.",
+                    "Shows an entry with its version and remaining time to live. A Kryo value is shown by its fields if a bundle on this node has opened the map with its classes.",
             reads = true)
     String showEntry(@Description("The key, as 'keys' shows it.") String key);
 
     @Description(value = "Shows the settings in effect, one 'key = value' per line.", reads = true)
     String showSettings();
 
-    @Description("Changes the given settings on all nodes and keeps the others.")
+    @Description("Changes the given settings on all nodes and keeps the others. A new ttl affects only later writes.")
     String changeSettings(
             @Description("Keys of a map's configuration file, as in 'ttl=1h'; 'none' removes a limit.")
                     String settings);

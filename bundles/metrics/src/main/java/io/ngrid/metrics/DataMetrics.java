@@ -145,6 +145,7 @@ final class DataMetrics {
         Families.Series<MapView> maps = out.each(status.maps(), map -> Labels.of("map", map.name()));
         maps.gauge("map_entries", "Entries in the map.", MapView::size);
         maps.gauge("map_size_bytes", "Size of the map's keys and values.", MapView::bytes);
+        maps.gauge("map_memory_bytes", "Memory of the map that counts against the limit.", MapView::memoryBytes);
         if (counts) {
             maps.counter("map_puts", "Entries written.", MapView::puts);
             maps.counter("map_removes", "Entries removed.", MapView::removes);

@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.view.NodeStatus;
 import org.apache.karaf.shell.api.action.Option;
 
@@ -37,5 +38,11 @@ abstract class ConfirmedCommand extends NodeCommand {
         return status.size()
                 + status.deliveries().delayed()
                 + status.deliveries().inFlight();
+    }
+
+    /** Counts the entries of a map, for a prompt. */
+    final long entryCount(String map) {
+        maps().settings(map); // catches up, and lists the valid names if the map does not exist
+        return find("map", map, monitoring().maps(), MapSummary::name).size();
     }
 }

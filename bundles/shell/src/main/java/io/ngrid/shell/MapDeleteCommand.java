@@ -1,7 +1,6 @@
 package io.ngrid.shell;
 
 import io.ngrid.spi.Units;
-import io.ngrid.spi.admin.MapSummary;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -21,10 +20,8 @@ public final class MapDeleteCommand extends ConfirmedCommand {
 
     @Override
     void run(Output out) {
-        maps().settings(map); // catches up, and lists the valid names if the map does not exist
-        MapSummary existing = find("map", map, monitoring().maps(), MapSummary::name);
         confirm(
-                "Delete map " + map + " with " + Units.count(existing.size(), "entry") + " on all nodes",
+                "Delete map " + map + " with " + Units.count(entryCount(map), "entry") + " on all nodes",
                 () -> maps().delete(map, true),
                 out);
     }

@@ -2,6 +2,7 @@ package io.ngrid.shell;
 
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
@@ -14,6 +15,11 @@ public final class MapPutCommand extends MapCommand {
     @Argument(index = 2, name = "value", required = true, description = "The value")
     private String value;
 
+    @Option(
+            name = "--keep-expiry",
+            description = "Keep the expiry of an existing entry instead of applying the map's ttl")
+    private boolean keepExpiry;
+
     @Override
     String role() {
         return "manager";
@@ -21,6 +27,6 @@ public final class MapPutCommand extends MapCommand {
 
     @Override
     void run(Output out) {
-        out.printOr(maps().put(map, key, value), "absent");
+        out.printOr(keepExpiry ? maps().putKeepingExpiry(map, key, value) : maps().put(map, key, value), "absent");
     }
 }

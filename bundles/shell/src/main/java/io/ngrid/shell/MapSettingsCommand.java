@@ -26,7 +26,9 @@ abstract class MapSettingsCommand extends NodeCommand {
     @Option(name = "--value-classes", description = "For value codec json or kryo: class names, separated by commas")
     private @Nullable String valueClasses;
 
-    @Option(name = "--ttl", description = "Default time to live of entries, such as 1h; none for no expiry")
+    @Option(
+            name = "--ttl",
+            description = "Default time to live of entries, such as 1h; none for no expiry. Affects only later writes")
     private @Nullable String ttl;
 
     @Option(name = SettingsOptions.SETTING, multiValued = true, description = SettingsOptions.SETTING_HELP)

@@ -26,7 +26,8 @@ final class MapTable {
                 number("Bytes", 0),
                 number("Puts", 4),
                 number("Removes", 5),
-                number("Time to live", 1));
+                number("Time to live", 1),
+                number("Memory", 0));
         for (NodeStatus.MapView map : status.maps()) {
             table.row(
                     map.name(),
@@ -36,7 +37,8 @@ final class MapTable {
                     bytes(map.bytes()),
                     map.puts(),
                     map.removes(),
-                    Formats.ttl(Duration.ofMillis(ttls.getOrDefault(map.name(), 0L))));
+                    Formats.ttl(Duration.ofMillis(ttls.getOrDefault(map.name(), 0L))),
+                    bytes(map.memoryBytes()));
         }
         return table.whenEmpty("no maps");
     }

@@ -109,7 +109,7 @@ class TablesTest {
                             NodeStatus.DeliveryView.NONE,
                             0,
                             0)),
-            List.of(new NodeStatus.MapView("prices", "string", List.of(), "bytes", List.of(), 3, 40, 5, 2)),
+            List.of(new NodeStatus.MapView("prices", "string", List.of(), "bytes", List.of(), 3, 40, 5, 2, 424)),
             Duration.ZERO,
             "1.0.0");
 
@@ -393,8 +393,8 @@ class TablesTest {
     @Test
     void newMapColumnsComeLast() {
         assertThat(cells(maps(3_600_000)).get(0))
-                .containsExactly("prices", "string", "bytes", "3", "40", "5", "2", "PT1H");
-        assertThat(cells(maps(0)).get(0)).endsWith("-");
+                .containsExactly("prices", "string", "bytes", "3", "40", "5", "2", "PT1H", "424");
+        assertThat(cells(maps(0)).get(0)).endsWith("-", "424");
     }
 
     @Test
@@ -443,7 +443,7 @@ class TablesTest {
     }
 
     private static Table maps(long ttlMillis) {
-        return MapTable.of(STATUS, List.of(new MapSummary("prices", "string", "bytes", 3, 40, ttlMillis)));
+        return MapTable.of(STATUS, List.of(new MapSummary("prices", "string", "bytes", 3, 40, ttlMillis, 424)));
     }
 
     private static String onTerminal(Table table) {

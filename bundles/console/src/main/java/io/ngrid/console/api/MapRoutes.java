@@ -28,8 +28,9 @@ final class MapRoutes {
             read("map/keys", List.of("map", "prefix", "from", "limit"), MapRoutes::keys),
             read("map/entry", ENTRY, MapRoutes::entry),
             new Route("POST", "map/entry", Role.VIEWER, Route.Kind.READ, ENTRY, MapRoutes::entry),
-            change("map/put", MANAGER, List.of("map", "key", "value"), MapRoutes::put),
+            change("map/put", MANAGER, List.of("map", "key", "value", "keepExpiry"), MapRoutes::put),
             change("map/remove", MANAGER, ENTRY, MapRoutes::remove),
+            change("map/clear", MANAGER, List.of("map"), MapRoutes::clear),
             change(
                     "map/create",
                     MANAGER,
@@ -63,7 +64,17 @@ final class MapRoutes {
     }
 
     private static Object put(Call call) {
-        return result(call.maps().put(call.map(), call.text("key"), call.text("value")) == null ? "added" : "replaced");
+        String key = call.text("key");
+        String value = call.text("value");
+        String previous = call.parameters().flag("keepExpiry")
+                ? call.maps().putKeepingExpiry(call.map(), key, value)
+                : call.maps().put(call.map(), key, value);
+        return result(previous == null ? "added" : "replaced");
+    }
+
+    private static Object clear(Call call) {
+        call.maps().clear(call.map());
+        return result("cleared");
     }
 
     private static Object remove(Call call) {

@@ -6,6 +6,7 @@ import static io.ngrid.spi.Units.duration;
 
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
@@ -182,7 +183,8 @@ final class Lines {
     }
 
     static String text(MapOperations.Entry entry) {
-        return text("key " + Printable.value(entry.key()) + ", version " + entry.version(), entry.value());
+        String expiry = entry.ttlMillis() < 0 ? "" : ", expires in " + Units.duration(entry.ttlMillis());
+        return text("key " + Printable.value(entry.key()) + ", version " + entry.version() + expiry, entry.value());
     }
 
     private static String text(String heading, Content content) {

@@ -57,6 +57,11 @@ final class MapBean extends DescribedMBean implements MapMXBean {
     }
 
     @Override
+    public long getMemoryBytes() {
+        return applied().memoryBytes();
+    }
+
+    @Override
     public long getPuts() {
         return applied().puts();
     }
@@ -74,6 +79,16 @@ final class MapBean extends DescribedMBean implements MapMXBean {
     @Override
     public @Nullable String putText(String key, String value) {
         return operation(() -> maps().put(name, key, value));
+    }
+
+    @Override
+    public @Nullable String putTextKeepingExpiry(String key, String value) {
+        return operation(() -> maps().putKeepingExpiry(name, key, value));
+    }
+
+    @Override
+    public void clear() {
+        voidOperation(() -> maps().clear(name));
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** Determines what needs an operator's attention. The conditions are listed in docs/monitoring.md. Thread-safe. */
 final class Findings {
-    private static final double NEARLY_FULL = 0.9;
+    static final double NEARLY_FULL = 0.9;
 
     /**
      * The order within a severity: what endangers the cluster, what is about to refuse writes, what keeps messages from their consumers,
@@ -35,7 +35,7 @@ final class Findings {
             forming no-leader writes-refused node-degraded node-refused disk-full shortage subscription-full
             node-unreachable node-not-serving membership elections gateway realm-unavailable
             disk-low node-memory queue-memory queue-disk maps-memory queue-full
-            codec-missing listener-refused handler-hung key-blocked not-selected retrying stalled singleton-overdue no-consumer messages-missed
+            codec-missing listener-refused listener-failing handler-hung key-blocked not-selected retrying stalled singleton-overdue no-consumer messages-missed
             node-lagging disk-slow node-slow certificate""".split("\\s"));
 
     /** There can be many of these, and they can wait. */
@@ -149,15 +149,7 @@ final class Findings {
         if (!quorums.warning().isEmpty()) {
             found.add(cluster(Severity.WARNING, "membership", "The membership needs a decision.", quorums.warning()));
         }
-        NodeStatus.AppliedView applied = status.applied();
-        if (applied.mapsMaxBytes() > 0 && applied.mapsBytes() >= NEARLY_FULL * applied.mapsMaxBytes()) {
-            found.add(cluster(
-                    Severity.WARNING,
-                    "maps-memory",
-                    "Maps use " + Units.bytes(applied.mapsBytes()) + " of " + Units.bytes(applied.mapsMaxBytes())
-                            + ", and stop growing at that limit.",
-                    "Remove entries, set a ttl, or raise maps.memory.max on all nodes."));
-        }
+        MapsMemoryFinding.of(status).ifPresent(found::add);
     }
 
     /** Returns the subscriptions that it has reported as full. */

@@ -2,19 +2,30 @@ package io.ngrid.management.service;
 
 import static io.ngrid.spi.settings.Settings.MAP;
 
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Versioned;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The map operations of one actor. Keys can be personal data, so the audit trail omits them. */
 final class MapService implements MapOperations {
+    /** Writes an entry, and returns the previous value. */
+    private interface Write {
+        byte @Nullable [] to(DistributedMap<byte[], byte[]> map, byte[] key, byte[] value);
+    }
+
     private final NodeView view;
     private final Audit audit;
     private final Catalog catalog;
@@ -75,6 +86,17 @@ final class MapService implements MapOperations {
     }
 
     @Override
+    public void clear(String map) {
+        audit.run("map-clear", map, () -> {
+            DistributedMap<byte[], byte[]> handle = catalog.open(catalog.map(map));
+            long size = handle.sizeAsLong();
+            handle.clear();
+            catalog.publish();
+            return "cleared; it held " + Units.count(size, "entry");
+        });
+    }
+
+    @Override
     public List<String> keys(String map, int max) {
         if (max < 0) {
             throw new IllegalArgumentException("the maximum number of keys must not be negative, but is " + max);
@@ -94,7 +116,8 @@ final class MapService implements MapOperations {
     @Override
     public @Nullable Entry entry(String map, String key) {
         MapSettings settings = catalog.map(map);
-        Versioned<byte[]> found = catalog.open(settings).getVersioned(storedKey(settings, key));
+        byte[] stored = storedKey(settings, key);
+        Versioned<byte[]> found = catalog.open(settings).getVersioned(stored);
         byte[] value = found.value();
         return value == null
                 ? null
@@ -105,7 +128,16 @@ final class MapService implements MapOperations {
                                 settings.valueCodec(),
                                 value,
                                 () -> view.describeValue(map, value),
-                                QueueOperations.CONTENT_LENGTH));
+                                QueueOperations.CONTENT_LENGTH),
+                        ttlMillis(map, stored, found.version()));
+    }
+
+    private long ttlMillis(String map, byte[] key, long version) {
+        return ((GatewayHost) view.managedNode())
+                .gateway()
+                .timeToLive(map, key, version)
+                .map(Duration::toMillis)
+                .orElse(-1L);
     }
 
     @Override
@@ -116,15 +148,37 @@ final class MapService implements MapOperations {
 
     @Override
     public @Nullable String put(String map, String key, String value) {
+        return put(map, key, value, DistributedMap::put);
+    }
+
+    @Override
+    public @Nullable String putKeepingExpiry(String map, String key, String value) {
+        return put(map, key, value, MapService::mergeKeepingExpiry);
+    }
+
+    /** No put takes an {@link Expiry}. A merge returns the given array itself only if its last attempt found no entry. */
+    private static byte @Nullable [] mergeKeepingExpiry(DistributedMap<byte[], byte[]> map, byte[] key, byte[] value) {
+        AtomicReference<byte[]> previous = new AtomicReference<>();
+        byte[] written = map.merge(
+                key,
+                value,
+                (current, next) -> {
+                    previous.set(current);
+                    return next.clone();
+                },
+                Expiry.KEEP);
+        return written == value ? null : previous.get();
+    }
+
+    private @Nullable String put(String map, String key, String value, Write write) {
         MapSettings settings = catalog.map(map);
         return audit.run(
                         "map-put",
                         map,
-                        () -> Optional.ofNullable(catalog.open(settings)
-                                .put(
-                                        encodeKey(settings, key),
-                                        Contents.encode(
-                                                "map " + map + ", for its values,", settings.valueCodec(), value))),
+                        () -> Optional.ofNullable(write.to(
+                                catalog.open(settings),
+                                encodeKey(settings, key),
+                                Contents.encode("map " + map + ", for its values,", settings.valueCodec(), value))),
                         previous -> previous.isPresent() ? "replaced an entry" : "added an entry")
                 .map(previous -> Contents.text(settings.valueCodec(), previous))
                 .orElse(null);

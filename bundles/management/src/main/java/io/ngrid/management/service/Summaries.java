@@ -301,7 +301,8 @@ final class Summaries {
                         map.valueCodec(),
                         map.size(),
                         map.bytes(),
-                        ttls.getOrDefault(map.name(), 0L)))
+                        ttls.getOrDefault(map.name(), 0L),
+                        map.memoryBytes()))
                 .sorted(Comparator.comparing(MapSummary::name))
                 .toList();
     }

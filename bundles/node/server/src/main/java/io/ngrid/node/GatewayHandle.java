@@ -13,11 +13,14 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.client.queue.ElementLabels;
 import io.ngrid.node.client.queue.FollowerWatch;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayNode;
@@ -165,6 +168,21 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public boolean hasMap(String name) {
         return applied().map(name) != null;
+    }
+
+    @Override
+    public Optional<Duration> timeToLive(String map, byte[] key, long version) {
+        parts.engine.stateWatch().awaitApplied(parts.engine::state, version, parts.timeoutNanos);
+        // Unlike the published state, this one has the current log time.
+        GridState state = parts.engine.replica().read((latest, bodies) -> latest.get());
+        MapState found = state.map(map);
+        StoredValue entry = found == null ? null : found.entries().get(new ByteKey(key));
+        if (entry == null) {
+            return Optional.of(Duration.ZERO);
+        }
+        return entry.deadline() == StoredValue.NO_DEADLINE
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(Math.max(0, entry.deadline() - state.time())));
     }
 
     @Override

@@ -10,8 +10,9 @@ public interface MapOperations {
      * The value of a key.
      *
      * @param version the version of the entry
+     * @param ttlMillis the time until it expires; -1 if it never does
      */
-    record Entry(String key, long version, Content value) {}
+    record Entry(String key, long version, Content value, long ttlMillis) {}
     /** The settings in effect, with defaults filled in, in the order of the manual. */
     Map<String, String> settings(String map);
     /** Creates a map, even if it was deleted. */
@@ -20,6 +21,9 @@ public interface MapOperations {
     String set(String map, Map<String, String> settings);
     /** Deletes a map; without {@code force}, only if it is empty. */
     void delete(String map, boolean force);
+    /** Removes all entries, and keeps the map and its settings. */
+    void clear(String map);
+
     /** Lists up to {@code max} keys, as text or hexadecimal. */
     List<String> keys(String map, int max);
     /** Returns an entry for display, or null. */
@@ -28,9 +32,13 @@ public interface MapOperations {
     /** Returns a value as text or hexadecimal, or null. */
     @Nullable
     String get(String map, String key);
-    /** Sets a value and returns the previous one, or null. */
+    /** Sets a value with the map's default time to live, and returns the previous one, or null. */
     @Nullable
     String put(String map, String key, String value);
+    /** Like {@link #put}, but an existing entry keeps its expiry, or lack of one. */
+    @Nullable
+    String putKeepingExpiry(String map, String key, String value);
+
     /** Removes an entry and returns its value, or null. */
     @Nullable
     String remove(String map, String key);

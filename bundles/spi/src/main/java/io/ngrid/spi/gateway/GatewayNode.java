@@ -129,6 +129,16 @@ public interface GatewayNode extends NGridNode {
     boolean hasMap(String name);
 
     /**
+     * Looks up when an entry of a map expires. Blocks until this node has applied the write of that entry.
+     *
+     * @param map the name of any map
+     * @param key the encoded key
+     * @param version the version that a read has returned
+     * @return the remaining time, which is zero if the entry has ended since; empty if it never expires
+     */
+    Optional<Duration> timeToLive(String map, byte[] key, long version);
+
+    /**
      * Executes offers and acknowledgements as one atomic step. It blocks while too many calls are pending [R7].
      *
      * @param parts as for {@link #atomicallyAsync}, but without conditions, and with duplicates omitted. From feature level 11,

@@ -777,6 +777,7 @@ public record NodeStatus(
      * @param bytes size of keys and values, in bytes
      * @param puts puts since it was created
      * @param removes removals since it was created
+     * @param memoryBytes the memory that counts against {@code maps.memory.max}
      */
     public record MapView(
             String name,
@@ -787,5 +788,20 @@ public record NodeStatus(
             long size,
             long bytes,
             long puts,
-            long removes) {}
+            long removes,
+            long memoryBytes) {
+        /** Creates a view that counts no overhead for the entries. */
+        public MapView(
+                String name,
+                String keyCodec,
+                List<String> keyClasses,
+                String valueCodec,
+                List<String> valueClasses,
+                long size,
+                long bytes,
+                long puts,
+                long removes) {
+            this(name, keyCodec, keyClasses, valueCodec, valueClasses, size, bytes, puts, removes, bytes);
+        }
+    }
 }

@@ -342,6 +342,25 @@ abstract class ConsolePageCases {
     }
 
     @Test
+    void editsAnEntryWithoutChangingItsExpiryAndClearsTheMap() {
+        api().post("map/create", "map", "page-edit", "ttl", "9h");
+        api().post("map/put", "map", "page-edit", "key", "session", "value", "before");
+        api().post("map/set", "map", "page-edit", "ttl", "none");
+        open("manager", "/maps/page-edit");
+
+        page.click("session");
+        page.click("Edit");
+        page.type("New value", "after");
+        page.click("Save");
+        page.shows("dialog", "after", "in 8");
+
+        page.go("/maps/page-edit");
+        page.click("Clear");
+        page.type("Type page-edit to confirm", "page-edit").sendKeys(Keys.ENTER);
+        page.shows("[aria-label=Entries]", "No entries");
+    }
+
+    @Test
     void pagesElementsAndKeepsTheUsersPlaceDuringARefresh() {
         String[] all = IntStream.range(0, 22).mapToObj(i -> "e" + i).toArray(String[]::new);
         String queue = createQueue("page-long", all);

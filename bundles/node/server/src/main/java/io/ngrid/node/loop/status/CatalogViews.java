@@ -219,7 +219,8 @@ final class CatalogViews {
                 map.size(),
                 map.bytes(),
                 map.puts(),
-                map.removes());
+                map.removes(),
+                map.memory());
     }
 
     private static final class LazyList<T> extends AbstractList<T> implements RandomAccess {
