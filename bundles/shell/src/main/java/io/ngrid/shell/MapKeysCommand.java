@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.ListBudget;
 import io.ngrid.spi.admin.MapOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,11 +48,12 @@ public final class MapKeysCommand extends ReportCommand {
     }
 
     private MapOperations.KeyPage read() {
+        ListBudget budget = new ListBudget("keys of map " + map);
         List<String> keys = new ArrayList<>();
         String next = from == null ? "" : from;
         do {
             MapOperations.KeyPage page = maps().keys(map, prefix, next, Math.min(PAGE, max - keys.size()));
-            keys.addAll(page.keys());
+            page.keys().forEach(key -> keys.add(budget.add(key)));
             next = page.next();
         } while (!next.isEmpty() && keys.size() < max);
         return new MapOperations.KeyPage(keys, next);

@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
@@ -73,9 +74,13 @@ record Catalog(NodeView view) {
         return view.managedNode().maps();
     }
 
-    /** A handle adds the settings that its queue lacks, so it must not name any that were removed since the lookup. */
     DistributedQueue<byte[]> open(QueueSettings settings) {
-        return view.managedNode().queue(settings.withClasses(List.of()).with(DeliverySettings.UNSET), Codecs.bytes());
+        return open(settings, Codecs.bytes());
+    }
+
+    /** A handle adds the settings that its queue lacks, so it must not name any that were removed since the lookup. */
+    <E> DistributedQueue<E> open(QueueSettings settings, Codec<E> codec) {
+        return view.managedNode().queue(settings.withClasses(List.of()).with(DeliverySettings.UNSET), codec);
     }
 
     DistributedTopic<byte[]> open(TopicSettings settings) {

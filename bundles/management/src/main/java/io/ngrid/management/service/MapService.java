@@ -7,6 +7,7 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Versioned;
 import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.ListBudget;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.gateway.GatewayHost;
@@ -102,9 +103,10 @@ final class MapService implements MapOperations {
             throw new IllegalArgumentException("the maximum number of keys must not be negative, but is " + max);
         }
         MapSettings settings = catalog.map(map);
+        ListBudget budget = new ListBudget("keys of map " + map);
         return view.mapKeys(map, new byte[0])
                 .limit(max)
-                .map(key -> Contents.text(settings.keyCodec(), key))
+                .map(key -> budget.add(Contents.text(settings.keyCodec(), key)))
                 .toList();
     }
 

@@ -230,10 +230,7 @@ final class QueueService implements QueueOperations {
 
     @Override
     public List<String> browse(String queue, long offset, int max) {
-        QueueSettings settings = catalog.queue(queue);
-        return catalog.open(settings).browse(offset, max).stream()
-                .map(body -> Contents.text(settings.codec(), body))
-                .toList();
+        return BrowsingCodec.browse(catalog, catalog.queue(queue), offset, max);
     }
 
     @Override

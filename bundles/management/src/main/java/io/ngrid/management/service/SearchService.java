@@ -4,6 +4,7 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.ListBudget;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.view.Actor;
@@ -65,15 +66,28 @@ final class SearchService implements SearchOperations {
                 .map(ElementStore.Stamped::sequence)
                 .toList();
         view.statusNow(); // the result of an action can arrive before this node has applied it
+        ListBudget budget = new ListBudget("matches in queue " + search.queue.name());
         List<ElementView> views = new ArrayList<>();
         while (!remaining.isEmpty()) {
             ElementStore.Page page = search.store.read(remaining);
             List<QueueElement<byte[]>> elements =
                     page.entries().stream().map(ElementStore.Entry::element).toList();
-            views.addAll(new ElementViews(view).show(search.queue, elements, QueueOperations.PREVIEW_LENGTH));
+            for (ElementView match :
+                    new ElementViews(view).show(search.queue, elements, QueueOperations.PREVIEW_LENGTH)) {
+                budget.add(headerLength(match));
+                views.add(match);
+            }
             remaining = remaining.stream().filter(later -> later >= page.next()).toList();
         }
         return views;
+    }
+
+    /** The properties of a message are the only part of a preview that is not short. */
+    private static long headerLength(ElementView element) {
+        return element.headers().entrySet().stream()
+                .mapToLong(
+                        header -> header.getKey().length() + header.getValue().length())
+                .sum();
     }
 
     @Override

@@ -41,4 +41,10 @@ public record ConsumerReport(
     public ConsumerReport withHeld(int count, long sequence, long millis) {
         return new ConsumerReport(queue, node, bundle, idleMillis, handling, remote, count, sequence, millis);
     }
+
+    /** Returns a copy with another description. */
+    public ConsumerReport withBundle(String description) {
+        return new ConsumerReport(
+                queue, node, description, idleMillis, handling, remote, held, longestSequence, longestMillis);
+    }
 }

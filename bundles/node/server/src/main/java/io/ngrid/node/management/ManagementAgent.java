@@ -54,9 +54,10 @@ public final class ManagementAgent implements AutoCloseable {
     private static final long STALE_MILLIS = 30_000;
     private static final long RESEND_NANOS = 3_000_000_000L;
     private static final int MAX_RESULT = 500;
+    private static final int MAX_ACTION = 64;
 
-    /** Messages beyond this backlog are dropped. Reports and events are repeated, and a forwarded call times out. */
-    private static final int MAX_QUEUED = 1_000;
+    /** The characters that the descriptions of all consumers in a report share. */
+    private static final int MAX_DESCRIPTIONS = 100 * Consumers.MAX_REPORTED;
 
     private static final int MAX_PROBLEMS = 100;
     private static final int MAX_DETAIL = 1_000;
@@ -73,6 +74,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
     private final ListenerThreads listeners;
+    private final NoticeBacklog backlog = new NoticeBacklog();
     private final EventLog events = new EventLog();
     private final OutageEvents outages = new OutageEvents(events, this::audit);
     private final @Nullable EventFile file;
@@ -118,7 +120,7 @@ public final class ManagementAgent implements AutoCloseable {
         if (file != null) {
             events.merge(file.read());
         }
-        engine.onManagement((from, body) -> submit(() -> received(from, NoticeCodec.decode(body))));
+        engine.onManagement(this::submit);
         audit(Actor.CLUSTER, "node-started", config.nodeId().value(), true, "version " + status().version());
         statusChanged();
         exchange.repeat(TimeUnit.MILLISECONDS.toNanos(REPORT_MILLIS), logged(this::report));
@@ -142,7 +144,7 @@ public final class ManagementAgent implements AutoCloseable {
                 config.nodeId().value(),
                 bounded(actor.user(), Printable.MAX_VALUE),
                 actor.channel(),
-                action,
+                bounded(action, MAX_ACTION),
                 bounded(target, Printable.MAX_VALUE),
                 succeeded,
                 bounded(result, MAX_RESULT));
@@ -151,7 +153,7 @@ public final class ManagementAgent implements AutoCloseable {
                 event.node(),
                 quoted(event.user()),
                 event.channel(),
-                action,
+                event.action(),
                 quoted(event.target()),
                 succeeded,
                 quoted(event.result()));
@@ -283,9 +285,7 @@ public final class ManagementAgent implements AutoCloseable {
                 freeBytes,
                 totalBytes,
                 engine.certificateExpiryMillis(),
-                consumerCompletion.apply(consumers.report(self, now)).stream()
-                        .limit(Consumers.MAX_REPORTED)
-                        .toList(),
+                shortened(consumerCompletion.apply(consumers.report(self, now))),
                 overdueSingletons.get(),
                 Stream.concat(containerProblems(), FailingListeners.of(listeners))
                         .toList(),
@@ -297,6 +297,15 @@ public final class ManagementAgent implements AutoCloseable {
         eventsSentNanos.keySet().retainAll(known);
         broadcast(
                 new Notice.Report(engine.level() >= DETAILS_LEVEL ? report : withoutDetails(report), events.digest()));
+    }
+
+    /** Shortens descriptions instead of omitting more consumers, because their queues would appear to have none. */
+    private static List<ConsumerReport> shortened(List<ConsumerReport> all) {
+        int count = Math.min(all.size(), Consumers.MAX_REPORTED);
+        return all.stream()
+                .limit(count)
+                .map(each -> each.withBundle(bounded(each.bundle(), MAX_DESCRIPTIONS / count)))
+                .toList();
     }
 
     private static NodeReport withoutDetails(NodeReport report) {
@@ -373,9 +382,12 @@ public final class ManagementAgent implements AutoCloseable {
         }
     }
 
-    private void submit(Runnable task) {
-        if (exchange.size() < MAX_QUEUED) {
-            exchange.schedule(0, logged(task));
+    private void submit(NodeId from, byte[] body) {
+        if (backlog.add(body.length)) {
+            exchange.schedule(0, logged(() -> {
+                backlog.remove(body.length);
+                received(from, NoticeCodec.decode(body));
+            }));
         }
     }
 

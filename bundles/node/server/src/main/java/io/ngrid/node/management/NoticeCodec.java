@@ -19,6 +19,9 @@ import java.util.TreeMap;
 
 /** Binary encoding of a {@link Notice}. Enum constants are written by name. Later releases may add codes and append fields. */
 final class NoticeCodec {
+    /** Half a frame. The event loop cannot refuse a message that exceeds a frame, so it must never get one. */
+    static final int MAX_BYTES = 8 << 20;
+
     private static final int REPORT = 1;
     private static final int EVENTS = 2;
     private static final int CALL = 3;
@@ -30,7 +33,18 @@ final class NoticeCodec {
 
     private NoticeCodec() {}
 
+    /** Throws {@link IllegalArgumentException} if the notice is too large. */
     static byte[] encode(Notice notice) {
+        byte[] body = body(notice);
+        if (body.length > MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "the management message " + notice.getClass().getSimpleName() + " has " + body.length
+                            + " bytes and is not sent; allowed: " + MAX_BYTES);
+        }
+        return body;
+    }
+
+    private static byte[] body(Notice notice) {
         return ByteWriter.encode(out -> {
             if (notice instanceof Notice.Report report) {
                 out.u8(REPORT);

@@ -57,10 +57,11 @@ final class PeerCalls {
 
     private CompletableFuture<Notice> call(NodeId peer, LongFunction<Notice> query, long timeoutMillis) {
         long id = ids.incrementAndGet();
+        byte[] body = NoticeCodec.encode(query.apply(id));
         CompletableFuture<Notice> reply = new CompletableFuture<>();
         pending.put(id, reply);
         return engine.operations()
-                .send(peer, NoticeCodec.encode(query.apply(id)))
+                .send(peer, body)
                 .thenCompose(sent -> sent
                         ? reply
                         : CompletableFuture.<Notice>failedFuture(new NotExecutedException("it is unreachable")))
