@@ -13,13 +13,11 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.client.queue.ElementLabels;
 import io.ngrid.node.client.queue.FollowerWatch;
 import io.ngrid.node.command.Action;
-import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
@@ -175,8 +173,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
         parts.engine.stateWatch().awaitApplied(parts.engine::state, version, parts.timeoutNanos);
         // Unlike the published state, this one has the current log time.
         GridState state = parts.engine.replica().read((latest, bodies) -> latest.get());
-        MapState found = state.map(map);
-        StoredValue entry = found == null ? null : found.entries().get(new ByteKey(key));
+        StoredValue entry = state.value(map, key);
         if (entry == null) {
             return Optional.of(Duration.ZERO);
         }

@@ -183,8 +183,11 @@ class CommandsTest {
         assertThat(lastLineOfExport(discard, data, "--map", "none"))
                 .isEqualTo("export: FAILED there is no map none in the saved data; available: m");
         assertThat(lastLineOfExport(discard, home.resolve("none"))).contains("does not exist: specify a backup");
-        assertThat(lastLineOfExport(discard, data, "--checkpoint", "--queue", "q"))
-                .contains("there is no queue q in the saved data");
+        try (NGridNode node = start(data)) { // no map changes, so this stop takes no checkpoint
+            node.queue("later", Codecs.string()).add("a");
+        }
+        assertThat(lastLineOfExport(discard, data, "--checkpoint", "--queue", "later"))
+                .contains("there is no queue later in the saved data");
     }
 
     @Test
