@@ -1,5 +1,6 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
@@ -233,9 +234,19 @@ final class FakeView implements NodeView {
                         .map(map -> MapSettings.of(map.name(), map.keyCodec(), map.valueCodec()))
                         .toList();
             case "topics" -> List.of();
-            case "queue" -> proxy(DistributedQueue.class, answers);
+            case "queue" -> queueHandle((Codec<?>) args[1]);
             case "map" -> proxy(DistributedMap.class, answers);
             default -> throw new UnsupportedOperationException(method);
+        });
+    }
+
+    /** Like a real handle, it decodes the elements that it browses. */
+    private Object queueHandle(Codec<?> codec) {
+        return proxy(DistributedQueue.class, (method, args) -> {
+            Object result = answers.answer(method, args);
+            return method.equals("browse") && result instanceof List<?> bodies
+                    ? bodies.stream().map(body -> codec.decode((byte[]) body)).toList()
+                    : result;
         });
     }
 
