@@ -531,6 +531,8 @@ class ApiTest {
                 console.get("map", "map=prices").body().at("/map/size").asInt() == 2);
         assertThat(console.get("maps", "filter=pri&sort=size").ok().findValuesAsText("name"))
                 .containsExactly("prices");
+        assertThat(console.get("maps", "filter=pri&sort=memoryBytes").ok().findValuesAsText("name"))
+                .containsExactly("prices");
         assertThat(console.post("map/delete", "map=prices").error()).isEqualTo("409 rejected");
         assertThat(result("map/delete", "map=prices&force=true")).isEqualTo("deleted");
     }

@@ -50,7 +50,8 @@ record Listing<T>(String member, Function<T, String> name, Map<String, Comparato
             Map.of(
                     "name", Comparator.comparing(MapSummary::name),
                     "size", Comparator.comparingLong(MapSummary::size),
-                    "bytes", Comparator.comparingLong(MapSummary::bytes)));
+                    "bytes", Comparator.comparingLong(MapSummary::bytes),
+                    "memoryBytes", Comparator.comparingLong(MapSummary::memoryBytes)));
 
     static final Listing<LockSummary> LOCKS = new Listing<>(
             "locks",

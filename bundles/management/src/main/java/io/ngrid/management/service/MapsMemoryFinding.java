@@ -32,7 +32,7 @@ final class MapsMemoryFinding {
                         + (full
                                 ? ", so writes that grow a large map are refused."
                                 : ", and large maps stop growing at that limit.")
-                        + " Most is in " + largest(status) + ".",
+                        + " Largest maps: " + largest(status) + ".",
                 "Remove entries, empty a map with ngrid:map-clear, or raise maps.memory.max on one node after another if their heaps allow it."
                         + " A new ttl frees nothing, because it affects only later writes."));
     }

@@ -293,7 +293,7 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    /** Whether enough bodies have arrived to interrupt long work.  */
+    /** Whether enough bodies have arrived to interrupt long work. */
     private boolean hasGrownSince(long earlierMemoryBytes) {
         return memoryBytes.get() - earlierMemoryBytes >= segmentBytes / 2;
     }

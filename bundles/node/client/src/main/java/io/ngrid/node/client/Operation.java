@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T> {
     private final GridClient client;
-
     private final Function<R, T> mapping;
     private final long bytes;
     private final long deadline;

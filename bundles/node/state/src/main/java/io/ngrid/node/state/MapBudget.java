@@ -45,7 +45,7 @@ record MapBudget(long maxBytes) {
                     .getKey();
             return message(
                     state,
-                    "map " + name + " would exceed the " + smallBytes() + " bytes up to which a map may still grow");
+                    "only maps of up to " + smallBytes() + " bytes may grow, but map " + name + " would be larger");
         }
         return fitsReserve(state, growth)
                 ? null

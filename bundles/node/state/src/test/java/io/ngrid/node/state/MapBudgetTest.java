@@ -52,8 +52,8 @@ class MapBudgetTest {
     @ValueSource(ints = {MAX, 7 * MAX})
     void smallMapsShareTheWholeReserve(int largeBytes) {
         assertThat(run(put("large", "a", largeBytes))).isNull();
-        assertThat(run(put("large", "b", 200))).contains("map large would exceed");
-        assertThat(run(put("small", "a", BUDGET.smallBytes() + 1))).contains("map small would exceed");
+        assertThat(run(put("large", "b", 200))).contains("map large would be larger");
+        assertThat(run(put("small", "a", BUDGET.smallBytes() + 1))).contains("map small would be larger");
 
         for (int i = 0; i < 16; i++) {
             assertThat(run(put("small-" + i, "a", BUDGET.smallBytes()))).isNull();

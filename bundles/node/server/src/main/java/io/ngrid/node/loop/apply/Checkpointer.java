@@ -42,7 +42,6 @@ public final class Checkpointer {
     private final CheckpointSchedule schedule;
     private final RetryTimer backoff = new RetryTimer();
     private boolean running;
-
     private long compactedIndex;
     private boolean compactedForSpace;
     private boolean paused;

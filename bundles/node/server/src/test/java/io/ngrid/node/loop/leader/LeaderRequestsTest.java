@@ -121,8 +121,8 @@ class LeaderRequestsTest {
         assertThat(leader.responses()).hasSize(3).allMatch(Response.Executed.class::isInstance);
 
         String full =
-                "maps are full: they take 1000 bytes on every node, maps.memory.max = 1000, and map m would exceed the"
-                        + " 7 bytes up to which a map may still grow. Remove entries from the largest maps, or raise the"
+                "maps are full: they take 1000 bytes on every node, maps.memory.max = 1000, and only maps of up to"
+                        + " 7 bytes may grow, but map m would be larger. Remove entries from the largest maps, or raise the"
                         + " limit on every node";
         leader.write(4, put("b", 0));
         leader.write(5, put("a", 872));
