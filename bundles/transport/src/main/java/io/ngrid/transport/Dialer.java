@@ -99,6 +99,10 @@ final class Dialer {
         return verified;
     }
 
+    boolean isVerifiedAs(Member member) {
+        return verified && member.equals(reported);
+    }
+
     boolean isSelf() {
         return self;
     }

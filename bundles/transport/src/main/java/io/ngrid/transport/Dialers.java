@@ -4,13 +4,14 @@ import io.netty.channel.EventLoop;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.api.PeerAddress;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.LocalIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +19,21 @@ import org.jspecify.annotations.Nullable;
 final class Dialers {
     private final LocalEndpoint local;
     private final RandomGenerator random;
-    private final Predicate<NodeId> connected;
+    private final Function<NodeId, @Nullable Member> connected;
     private final Consumer<Dialer> attempt;
     private final List<Dialer> configured = new ArrayList<>();
     private final Map<NodeId, Dialer> learned = new HashMap<>();
     private boolean closed;
 
     /**
-     * @param connected tests whether a node is connected
+     * @param connected returns the connected member with a node ID, or null
      * @param attempt starts one attempt, which must end with {@link Dialer#ended}
      */
-    Dialers(LocalEndpoint local, RandomGenerator random, Predicate<NodeId> connected, Consumer<Dialer> attempt) {
+    Dialers(
+            LocalEndpoint local,
+            RandomGenerator random,
+            Function<NodeId, @Nullable Member> connected,
+            Consumer<Dialer> attempt) {
         this.local = local;
         this.random = random;
         this.connected = connected;
@@ -115,14 +120,15 @@ final class Dialers {
 
     boolean shouldDial(Dialer dialer) {
         NodeId node = dialer.node();
-        boolean reached = node != null && connected.test(node);
+        Member reached = node == null ? null : connected.apply(node);
         if (closed) {
             return false;
         }
         if (dialer.configured() != null) {
-            return !dialer.isSelf() && !(dialer.isVerified() && reached);
+            // Two nodes can have one ID until an operator renames one, so the ID alone does not identify the node here.
+            return !dialer.isSelf() && !(reached != null && dialer.isVerifiedAs(reached));
         }
-        return !reached
+        return reached == null
                 && !dialer.isAbandoned()
                 && learned.get(node) == dialer
                 && configured.stream()

@@ -61,7 +61,7 @@ final class Mesh {
         this.listener = listener;
         this.bulkAttempt = bulkAttempt;
         this.refusals = new RefusalReporter(listener::refused, System::nanoTime);
-        this.dialers = new Dialers(local, random, node -> connection(node) != null, attempt);
+        this.dialers = new Dialers(local, random, this::connectedMember, attempt);
     }
 
     TransportOptions options() {
@@ -89,6 +89,11 @@ final class Mesh {
     Connection connection(NodeId node) {
         PeerState peer = peers.get(node);
         return peer == null ? null : peer.open();
+    }
+
+    private @Nullable Member connectedMember(NodeId node) {
+        Connection open = connection(node);
+        return open == null ? null : open.member();
     }
 
     @Nullable
