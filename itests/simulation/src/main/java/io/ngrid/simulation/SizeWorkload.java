@@ -95,6 +95,7 @@ final class SizeWorkload {
     /** Makes every kind of burst on a healthy cluster. Calls may fail only if a node detects earlier damage to its disk meanwhile [D2]. */
     void checkWithoutFaults(SimulatedNode node) {
         timeoutNanos = 20 * SECOND;
+        cluster.time().runFor(2 * SECOND); // nodes measure their free disk space once a second [D3]
         for (Burst burst : Burst.values()) {
             if (!node.isUp()) {
                 return;
