@@ -43,17 +43,18 @@
 
     <!-- Runtime -->
     <karaf.version>4.4.10</karaf.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <proton-j.version>0.35.0</proton-j.version>
     <protonj2.version>1.5.0</protonj2.version>
     <qpid-jms.jakarta.version>2.10.0</qpid-jms.jakarta.version>
     <qpid-jms.javax.version>1.16.0</qpid-jms.javax.version>
     <pooled-jms.jakarta.version>3.2.6</pooled-jms.jakarta.version>
-    <pooled-jms.javax.version>2.0.8</pooled-jms.javax.version>
+    <pooled-jms.javax.version>2.0.9</pooled-jms.javax.version>
     <jms-api.jakarta.version>3.1.0</jms-api.jakarta.version>
     <jms-api.javax.version>1.0-alpha-2</jms-api.javax.version>
     <kryo.version>5.6.2</kryo.version>
     <vavr.version>0.10.7</vavr.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <slf4j.version>2.0.17</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
@@ -287,6 +288,12 @@
       </dependency>
 
       <!-- Runtime -->
+      <!-- Qpid JMS would otherwise bring a version with known vulnerabilities. -->
+      <dependency>
+        <groupId>org.apache.qpid</groupId>
+        <artifactId>proton-j</artifactId>
+        <version>${proton-j.version}</version>
+      </dependency>
       <!-- All of Netty, because Qpid JMS would otherwise add modules of an older version. -->
       <dependency>
         <groupId>io.netty</groupId>

@@ -94,11 +94,9 @@
       <version>${qpid-jms.jakarta.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Artemis needs a later version than Qpid JMS. -->
     <dependency>
       <groupId>org.apache.qpid</groupId>
       <artifactId>proton-j</artifactId>
-      <version>0.35.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -132,10 +132,8 @@
       <version>${qpid-jms.jakarta.version}</version>
     </dependency>
     <dependency>
-      <!-- Artemis needs a later version than Qpid JMS. -->
       <groupId>org.apache.qpid</groupId>
       <artifactId>proton-j</artifactId>
-      <version>0.35.0</version>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>
