@@ -128,9 +128,13 @@ public final class Destinations {
             link.setSource(link.getRemoteSource()).setTarget(local);
             return CompletableFuture.completedFuture(Optional.empty());
         }
+        String given = remote.getAddress();
+        boolean lossless = given != null && given.startsWith(Lossless.PREFIX);
+        String text = lossless ? given.substring(Lossless.PREFIX.length()) : given;
         return onLoop(
-                () -> address(attach, remote.isDynamic(), remote.getAddress(), remote.getCapabilities())
-                        .thenCompose(address -> resolve(attach.holdings, address, attach::require, mayBeGone)),
+                () -> address(attach, remote.isDynamic(), text, remote.getCapabilities())
+                        .thenCompose(
+                                address -> resolve(attach.holdings, address, attach::require, mayBeGone, lossless)),
                 target -> {
                     checkAttached(attach);
                     link.setSource(link.getRemoteSource())
@@ -176,7 +180,7 @@ public final class Destinations {
         long now = System.nanoTime();
         Cached cached = targets.remove(parsed);
         if (cached == null || isStale(cached, now)) {
-            cached = new Cached(onLoop(() -> resolve(connection, parsed, Runnable::run, true)), now);
+            cached = new Cached(onLoop(() -> resolve(connection, parsed, Runnable::run, true, false)), now);
         }
         if (address.length() <= MAX_CACHED_ADDRESS) {
             targets.put(parsed, cached);
@@ -281,16 +285,19 @@ public final class Destinations {
 
     /** @param mayBeGone whether a temporary destination that has ended is no reason for a refusal */
     private CompletableFuture<Target> resolve(
-            Holdings holdings, Address address, Consumer<Runnable> checks, boolean mayBeGone) {
+            Holdings holdings, Address address, Consumer<Runnable> checks, boolean mayBeGone, boolean lossless) {
         Resolver resolver = new Resolver(client, checks);
         Optional<QueueSettings> known = resolver.known(directory.grid.serving(), address, Permission.SEND);
-        if (known.isPresent()) {
+        if (known.isPresent() && !lossless) { // the replica may have outdated settings
             return CompletableFuture.completedFuture(
-                    new ResolvedTarget(directory, client, address.text(), known.get()));
+                    new ResolvedTarget(directory, client, address.text(), known.get(), false));
         }
         return holdings.step(node -> {
-            Target target = new ResolvedTarget(
-                    directory, client, address.text(), resolver.resolve(node, address, Permission.SEND));
+            QueueSettings settings = resolver.resolve(node, address, Permission.SEND);
+            if (lossless) {
+                Lossless.check(node, settings);
+            }
+            Target target = new ResolvedTarget(directory, client, address.text(), settings, lossless);
             if (!mayBeGone && target.isMissing(node)) {
                 throw Refusals.gone(target.destination());
             }

@@ -17,12 +17,14 @@ final class ResolvedTarget implements Target {
     private final Client client;
     private final String address;
     private final QueueSettings resolved;
+    private final boolean lossless;
 
-    ResolvedTarget(Directory directory, Client client, String address, QueueSettings resolved) {
+    ResolvedTarget(Directory directory, Client client, String address, QueueSettings resolved, boolean lossless) {
         this.directory = directory;
         this.client = client;
         this.address = address;
         this.resolved = resolved;
+        this.lossless = lossless;
     }
 
     @Override
@@ -47,6 +49,9 @@ final class ResolvedTarget implements Target {
 
     @Override
     public AtomicPart part(GatewayNode node, Message message, Map<String, String> codecs) {
+        if (lossless) {
+            Lossless.check(node, resolved);
+        }
         boolean temporaryTopic = TemporaryTopics.isMarker(resolved);
         // The codec can change while the queue is empty.
         String codec = temporaryTopic
@@ -55,7 +60,10 @@ final class ResolvedTarget implements Target {
                         resolved.name(),
                         name -> node.queueSettings(name).orElse(resolved).codec());
         Messages.Element element = Messages.toElement(
-                message, codec, client.config().deduplicateByMessageId(), isTopic() ? client.containerId() : null);
+                message,
+                codec,
+                !lossless && client.config().deduplicateByMessageId(),
+                isTopic() ? client.containerId() : null);
         OfferOptions options =
                 Messages.withUnprefixedReply(node, message, element.options()).withDuplicateOmitted();
         if (temporaryTopic) {
