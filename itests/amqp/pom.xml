@@ -16,6 +16,7 @@
 
   <properties>
     <activemq.version>6.2.8</activemq.version>
+    <activemq5.version>5.19.2</activemq5.version>
     <artemis.version>2.57.0</artemis.version>
     <camel.version>4.22.0</camel.version>
     <older-netty.version>4.1.130.Final</older-netty.version>
@@ -222,6 +223,22 @@
                 <artifactItem><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><version>2.0.3</version></artifactItem>
                 <artifactItem><groupId>org.apache.qpid</groupId><artifactId>qpid-jms-client</artifactId><version>${qpid-jms.javax.version}</version></artifactItem>
                 <artifactItem><groupId>org.fusesource.joram-jms-tests</groupId><artifactId>joram-jms-tests</artifactId><version>1.0</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- It has the same packages as ActiveMQ 6, so ActiveMq5 loads it separately. -->
+          <execution>
+            <id>activemq-5</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/activemq-5</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.activemq</groupId><artifactId>activemq-broker</artifactId><version>${activemq5.version}</version></artifactItem>
+                <artifactItem><groupId>org.apache.activemq</groupId><artifactId>activemq-client</artifactId><version>${activemq5.version}</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.qpid.jms.JmsDestination;
+import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.message.facade.JmsMessageFacade;
 import org.apache.qpid.jms.provider.amqp.message.AmqpJmsMessageFacade;
@@ -24,17 +25,20 @@ import org.jspecify.annotations.Nullable;
 final class Forwarded extends JmsMessage {
     private static final String TYPED_ENCODING = "JMS_AMQP_TYPED_ENCODING";
 
-    /** Properties that have had their effect. NGrid would delay, refuse or omit the message because of them. */
+    /** Properties that have had their effect. They would make NGrid delay, refuse or omit the message, or misdescribe its body. */
     private static final Pattern SPENT = Pattern.compile(
-            "AMQ_SCHEDULED_.*|_AMQ_SCHED_DELIVERY|_AMQ_DUPL_ID|NGRID_DEDUP_.*|JMSXDeliveryCount|" + TYPED_ENCODING);
+            "AMQ_SCHEDULED_.*|_AMQ_SCHED_DELIVERY|_AMQ_DUPL_ID|_AMQ_LARGE_COMPRESSED|NGRID_DEDUP_.*|JMSXDeliveryCount|"
+                    + TYPED_ENCODING);
 
     private final @Nullable Object id;
     private final long timestamp;
     private final long expiration;
+    private final JmsQueue target;
 
     /** Takes over the content of the original. */
-    Forwarded(JmsMessage original, Session session) throws JMSException {
+    Forwarded(JmsMessage original, Session session, String target) throws JMSException {
         super(((JmsMessage) withJmsType(original, session)).getFacade());
+        this.target = new JmsQueue(target);
         JmsMessageFacade source = original.getFacade();
         id = source.getProviderMessageIdObject();
         timestamp = source.getTimestamp();
@@ -76,13 +80,14 @@ final class Forwarded extends JmsMessage {
         if (id != null) {
             facade.setProviderMessageIdObject(id);
         }
+        facade.setDestination(target); // the producer's address has a prefix
         facade.setTimestamp(timestamp);
         facade.setExpiration(expiration);
         super.onSend(timeToLive);
     }
 
     /** Over AMQP, the map and stream messages of ActiveMQ look like object messages. This deserializes no Java object. */
-    private static Message withJmsType(Message message, Session session) throws JMSException {
+    static Message withJmsType(Message message, Session session) throws JMSException {
         Object body = message instanceof ObjectMessage object && message.propertyExists(TYPED_ENCODING)
                 ? object.getObject()
                 : null;

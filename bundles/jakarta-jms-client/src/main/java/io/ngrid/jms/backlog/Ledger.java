@@ -10,9 +10,11 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ final class Ledger {
     /** The key of every message without an ID. */
     static final String NO_ID = "-";
 
+    /** The property with the number of a record's first keys that are {@link #unchecked}. Without it, all are. */
+    private static final String UNCHECKED = "unchecked";
+
     /** Longer than a lease, a backoff and a failover together. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -39,6 +44,9 @@ final class Ledger {
 
     /** Keys from earlier runs. They stay until they are seen, because no client can verify that the old queue holds nothing back. */
     private final List<String> inherited = new ArrayList<>();
+
+    /** The keys whose copies release 1.6.0 has made, which did not check the old broker's conversion. */
+    private final Set<String> unchecked = new HashSet<>();
 
     /** The keys of the old broker's open transaction. */
     private final List<String> batch = new ArrayList<>();
@@ -75,11 +83,20 @@ final class Ledger {
         return inherited.remove(key);
     }
 
+    /** Returns whether an earlier run has committed a copy without checking it. */
+    boolean isUnchecked(String key) {
+        return unchecked.contains(key);
+    }
+
     /** Commits the session together with a new record. */
     void commit() throws JMSException {
         receiveRecords();
-        Message record = session.createTextMessage(
-                Stream.concat(inherited.stream(), batch.stream()).collect(Collectors.joining("\n")));
+        List<String> keys = Stream.concat(inherited.stream(), batch.stream())
+                .sorted(Comparator.comparing(key -> !isUnchecked(key)))
+                .toList();
+        Message record = session.createTextMessage(String.join("\n", keys));
+        record.setLongProperty(
+                UNCHECKED, keys.stream().filter(this::isUnchecked).count());
         record.setStringProperty("JMSXGroupID", group);
         producer.send(record);
         session.commit();
@@ -109,7 +126,10 @@ final class Ledger {
             } else if (latest.equals(record.getJMSMessageID())) {
                 latest = null;
             } else {
-                record.getBody(String.class).lines().forEach(inherited::add);
+                List<String> keys = record.getBody(String.class).lines().toList();
+                inherited.addAll(keys);
+                long count = record.propertyExists(UNCHECKED) ? record.getLongProperty(UNCHECKED) : keys.size();
+                keys.stream().limit(count).forEach(unchecked::add);
             }
         }
     }

@@ -5,22 +5,28 @@ import jakarta.jms.Connection;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
+import java.nio.file.Path;
 import java.util.List;
-import org.apache.qpid.jms.JmsConnection;
-import org.apache.qpid.jms.JmsConnectionFactory;
-import org.apache.qpid.jms.policy.JmsDefaultPrefetchPolicy;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the arguments, connects to both systems, and moves one queue after another. */
 public final class MoveBacklog {
-    private static final String USAGE = "usage: ngrid-move-backlog BROKER NODES QUEUE[=NEW_NAME]...";
+    private static final String USAGE =
+            "usage: ngrid-move-backlog [--client DIRECTORY] [--trust-targets] BROKER NODES QUEUE[=NEW_NAME]...";
     private static final String HELP = USAGE + """
 
 
             Moves the messages of queues from ActiveMQ or Artemis to NGrid. Stop their producers and consumers first.
             If it is interrupted, rerun it at any time. It keeps its state in the queue ngrid.backlog.
 
-              BROKER  the old broker's AMQP port, such as amqp://old-broker:5672
-              NODES   NGrid's AMQP servers, such as amqp://node-1:5672,amqp://node-2:5672
+              --client DIRECTORY  reads with the broker's own client, from jars such as those in /opt/activemq/lib.
+                                  Without it, the command uses AMQP, and stops at messages that the broker may have damaged.
+              --trust-targets     allows NGrid 1.6.0 and older, which cannot refuse a target that discards messages
+              BROKER              tcp://old-broker:61616 with --client, or else amqp://old-broker:5672
+              NODES               NGrid's AMQP servers, such as amqp://node-1:5672,amqp://node-2:5672
+
+            Each queue ends as "done" if the broker counts no message in it, as "not verified" if that count is
+            unavailable, or as "INCOMPLETE". After a rehearsal, run ngrid:queue-purge ngrid.backlog.
 
             The logins are in the variables BROKER_USER, BROKER_PASSWORD, NGRID_USER and NGRID_PASSWORD.
             The status is 0 if all queues were moved, 1 if not, and 2 for invalid arguments.""";
@@ -39,60 +45,39 @@ public final class MoveBacklog {
             return;
         }
         try {
-            System.exit(run(arguments) ? 0 : 1);
+            System.exit(run(Arguments.parse(arguments)) ? 0 : 1);
         } catch (IllegalArgumentException e) {
-            System.err.println("ngrid-move-backlog: " + e.getMessage() + "\n" + USAGE);
+            Errors.print("ngrid-move-backlog: " + e.getMessage() + "\n" + USAGE);
             System.exit(2);
-        } catch (JMSException e) {
-            System.err.println("ngrid-move-backlog: " + e.getMessage());
+        } catch (JMSException | RuntimeException e) {
+            Errors.print("ngrid-move-backlog: " + e.getMessage());
             System.exit(1);
         }
     }
 
-    private static boolean run(List<String> arguments) throws JMSException {
-        List<String> queues = queues(arguments);
-        JmsConnectionFactory oldFactory = new JmsConnectionFactory(arguments.get(0));
-        // ActiveMQ would reorder prefetched messages after interruptions, and large ones would fill the memory.
-        ((JmsDefaultPrefetchPolicy) oldFactory.getPrefetchPolicy()).setAll(0);
-        oldFactory.setLocalMessageExpiry(false); // it would leave an expired message in the queue
-        NGridConnectionFactory newFactory = new NGridConnectionFactory(arguments.get(1));
+    private static boolean run(Arguments arguments) throws JMSException {
+        Path client = arguments.client();
+        Broker broker = client == null ? new AmqpBroker(arguments.broker()) : new OwnClient(client, arguments.broker());
+        NGridConnectionFactory factory = new NGridConnectionFactory(arguments.nodes());
         boolean complete = true;
-        try (Connection ngrid = connect("NGrid", "NGRID", newFactory::createConnection);
-                JmsConnection broker =
-                        (JmsConnection) connect("the old broker", "BROKER", oldFactory::createConnection)) {
-            // Otherwise forwarded messages get the address prefixes of ActiveMQ.
-            broker.setQueuePrefix(null);
-            broker.setTopicPrefix(null);
-            for (String queue : queues) {
+        try (Connection ngrid = connect("NGrid", "NGRID", "AMQP 1.0", factory::createConnection);
+                Connection old = connect("the old broker", "BROKER", broker.protocol(), broker::connect)) {
+            for (String queue : arguments.queues()) {
                 String[] names = queue.split("=", -1);
-                complete &= new QueueMove(names[0], names[names.length - 1]).run(broker, ngrid);
+                complete &= new QueueMove(broker, names[0], names[names.length - 1], arguments.trustTargets())
+                        .run(old, ngrid);
             }
         }
-        System.out.println("Check the old broker's counts: it hides messages that are scheduled or held by consumers.");
+        System.out.println("Check the old broker for scheduled messages: it delivers them only when they are due.");
         return complete;
     }
 
-    private static List<String> queues(List<String> arguments) {
-        if (arguments.size() < 3) {
-            throw new IllegalArgumentException("Name the old broker, NGrid's nodes and at least one queue.");
-        } else if (!arguments.get(0).matches("amqps?://.+")) {
-            // A failover address would repeat messages within a batch.
-            throw new IllegalArgumentException("The old broker's address must start with amqp:// or amqps://.");
-        }
-        List<String> queues = arguments.subList(2, arguments.size());
-        for (String queue : queues) {
-            if (!queue.matches("[^=-][^=]*(=[^=]+)?")) {
-                throw new IllegalArgumentException("'" + queue + "' is neither QUEUE nor QUEUE=NEW_NAME.");
-            }
-        }
-        return queues;
-    }
-
     private interface Login {
-        Connection open(String user, String password) throws JMSException;
+        Connection open(@Nullable String user, @Nullable String password) throws JMSException;
     }
 
-    private static Connection connect(String system, String variables, Login login) throws JMSException {
+    private static Connection connect(String system, String variables, String protocol, Login login)
+            throws JMSException {
         try {
             Connection connection =
                     login.open(System.getenv(variables + "_USER"), System.getenv(variables + "_PASSWORD"));
@@ -104,7 +89,7 @@ public final class MoveBacklog {
                     ? "Another run is connected, or both addresses name the same system. A lost run counts for up to a minute."
                     : e instanceof JMSSecurityException
                             ? "Check " + variables + "_USER and " + variables + "_PASSWORD."
-                            : "Check its address, and that the port serves AMQP 1.0.";
+                            : "Check its address, and that the port serves " + protocol + ".";
             throw new JMSException("Cannot connect to " + system + ": " + e.getMessage() + "\n  " + remedy);
         }
     }

@@ -2,12 +2,10 @@ package io.ngrid.jms.backlog;
 
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
-import jakarta.jms.JMSRuntimeException;
-import jakarta.jms.Message;
-import jakarta.jms.MessageConsumer;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import java.time.Duration;
+import java.util.OptionalLong;
 import org.apache.qpid.jms.message.JmsMessage;
 
 /** Moves one queue. NGrid commits each batch before the old broker does, and the {@link Ledger} covers the time between. */
@@ -17,8 +15,11 @@ final class QueueMove {
     /** Well below NGrid's limit for a transaction. A larger message has a transaction to itself. */
     private static final int BATCH_BYTES = 1 << 20;
 
-    private static final Duration IDLE = Duration.ofSeconds(3);
+    /** With this prefix, a server refuses a target that could discard messages. Servers up to 1.6.0 refuse the prefix itself. */
+    private static final String LOSSLESS = "ngrid.amqp.lossless.";
 
+    private final Broker broker;
+    private final boolean trustTargets;
     private final String source;
     private final String target;
     private final Progress progress;
@@ -29,23 +30,28 @@ final class QueueMove {
 
     private String remedy = "";
 
-    QueueMove(String source, String target) {
+    QueueMove(Broker broker, String source, String target, boolean trustTargets) {
+        this.broker = broker;
+        this.trustTargets = trustTargets;
         this.source = source;
         this.target = target;
         progress = new Progress(source.equals(target) ? source : source + " -> " + target);
     }
 
     /** Prints the result, and returns whether it is complete. */
-    boolean run(Connection broker, Connection ngrid) {
+    boolean run(Connection old, Connection ngrid) {
         boolean complete = true;
         step("A connection has failed", "Check both systems");
-        try (Session from = broker.createSession(Session.SESSION_TRANSACTED);
-                Session to = ngrid.createSession(Session.SESSION_TRANSACTED)) {
-            move(from, to);
-            progress.end(progress.isEmpty() ? "done: the old queue is empty, or has another name" : "done");
-        } catch (JMSException | JMSRuntimeException e) {
+        try {
+            progress.end(move(old, ngrid));
+        } catch (JMSException | RuntimeException | OutOfMemoryError e) {
+            if (e instanceof DoubtfulMessageException) {
+                step(
+                        "A message stays in the old queue, because its copy might differ",
+                        "Read with " + broker.otherForm() + " or move that message to another queue");
+            }
             progress.end("INCOMPLETE");
-            System.err.println("  " + problem + ": " + e.getMessage() + "\n  " + remedy
+            Errors.print("  " + problem + ": " + (e instanceof JMSException ? e.getMessage() : e) + "\n  " + remedy
                     + ", and rerun the command. Until then, some messages may be in both systems.");
             complete = false;
         }
@@ -57,43 +63,88 @@ final class QueueMove {
         return complete && possibleDuplicates == 0;
     }
 
-    private void move(Session from, Session to) throws JMSException {
-        step("NGrid cannot use the queue " + Ledger.QUEUE, "Check that NGRID_USER may create, send to and consume it");
-        Ledger ledger = new Ledger(to, source);
-        step("NGrid refuses the queue " + target, "Check its name and the permissions of NGRID_USER");
-        MessageProducer producer = to.createProducer(to.createQueue(target));
-        step("The old broker refuses the queue " + source, "Check its name and the permissions of BROKER_USER");
-        try (MessageConsumer consumer = from.createConsumer(from.createQueue(source))) {
-            for (int count; (count = forwardBatch(consumer, to, producer, ledger)) > 0; ) {
-                commit(ledger);
-                step("The old broker has not confirmed a batch", "Check the old broker");
-                from.commit();
-                progress.add(count);
-                step("NGrid has not confirmed a record", "Check NGrid");
-                ledger.acknowledged();
+    /** Returns the result for the queue's line. */
+    private String move(Connection old, Connection ngrid) throws JMSException {
+        try (Session from = old.createSession(true, Session.SESSION_TRANSACTED);
+                Session to = ngrid.createSession(Session.SESSION_TRANSACTED)) {
+            step(
+                    "NGrid cannot use the queue " + Ledger.QUEUE,
+                    "Check that NGRID_USER may create, send to and consume it");
+            Ledger ledger = new Ledger(to, source);
+            MessageProducer producer = openTarget(to);
+            step("The old broker refuses the queue " + source, "Check its name and the permissions of BROKER_USER");
+            try (Source queue = broker.open(old, from, source)) {
+                for (int count; (count = forwardBatch(queue, to, producer, ledger)) > 0; ) {
+                    commit(ledger);
+                    step("The old broker has not confirmed a batch", "Check the old broker");
+                    queue.commit();
+                    progress.add(count);
+                    step("NGrid has not confirmed a record", "Check NGrid");
+                    ledger.acknowledged();
+                }
+                step("The last check has failed", "Check both systems");
+                ledger.finish();
+                return verify(queue);
             }
-        }
-        step("The last check has failed", "Check both systems");
-        ledger.finish();
-        if (from.createBrowser(from.createQueue(source)).getEnumeration().hasMoreElements()) {
-            step("The old queue is not empty", "Stop its producers and consumers");
-            throw new JMSException("it has messages that it does not deliver to this command");
         }
     }
 
+    private MessageProducer openTarget(Session to) throws JMSException {
+        String address = LOSSLESS + target;
+        try {
+            // The user may send to that queue, so a refusal is due to the prefix.
+            to.createProducer(to.createQueue(LOSSLESS + Ledger.QUEUE)).close();
+        } catch (JMSSecurityException e) {
+            if (!trustTargets) {
+                step(
+                        "NGrid cannot guarantee that " + target + " keeps every message",
+                        "Upgrade it, or add " + Arguments.TRUST_TARGETS
+                                + " if the target has full.policy = reject and deduplicate.by.message.id is off");
+                throw new JMSException("its release is 1.6.0 or older");
+            }
+            address = target;
+        }
+        step("NGrid refuses the queue " + target, "Check its name, its settings and the permissions of NGRID_USER");
+        return to.createProducer(to.createQueue(address));
+    }
+
+    private String verify(Source queue) throws JMSException {
+        step("The last check has failed", "Check the old broker's log or read with " + broker.otherForm());
+        // The count of Artemis becomes negative after a failed conversion.
+        OptionalLong count =
+                queue.count().stream().filter(messages -> messages >= 0).findAny();
+        if (count.isPresent() ? count.getAsLong() != 0 : queue.showsMessages()) {
+            step(
+                    "The old queue is not empty",
+                    "Stop its producers and consumers, wait for scheduled messages or read with " + broker.otherForm());
+            throw new JMSException("it has " + (count.isPresent() ? count.getAsLong() + " " : "")
+                    + "messages that it does not deliver to this command");
+        } else if (count.isEmpty()) {
+            return "not verified: the old broker's count is unavailable, so check in its console that the queue is empty";
+        }
+        return progress.isEmpty() ? "done: the old queue is empty, or has another name" : "done";
+    }
+
     /** Returns the number of messages received. */
-    private int forwardBatch(MessageConsumer consumer, Session to, MessageProducer producer, Ledger ledger)
-            throws JMSException {
+    private int forwardBatch(Source queue, Session to, MessageProducer producer, Ledger ledger) throws JMSException {
         int count = 0;
         for (int bytes = 0; count < BATCH_MESSAGES && bytes < BATCH_BYTES; count++) {
-            step("The old broker has not delivered a message", "Check the old broker");
-            Message message = consumer.receive(IDLE.toMillis());
-            if (message == null) {
+            step("The old broker has not delivered a message", "Check its log or read with " + broker.otherForm());
+            Source.Received received = queue.receive(to);
+            if (received == null) {
                 break;
             }
+            JmsMessage message = received.message();
             String key = Ledger.key(message);
             String name = key.equals(Ledger.NO_ID) ? "a message without an ID" : message.getJMSMessageID();
-            Forwarded copy = new Forwarded((JmsMessage) message, to);
+            if (received.damagedByAmqp() && ledger.isUnchecked(key)) {
+                step(
+                        "An interrupted run of release 1.6.0 cannot be resumed",
+                        "Delete the messages from " + target + " that the old queue still has, run ngrid:queue-purge "
+                                + Ledger.QUEUE);
+                throw new JMSException("its copy of the compressed message " + name + " may be damaged");
+            }
+            Forwarded copy = new Forwarded(message, to, target);
             int size = copy.bytes();
             if (size > BATCH_BYTES && count > 0) {
                 commit(ledger);

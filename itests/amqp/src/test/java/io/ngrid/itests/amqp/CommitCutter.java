@@ -18,14 +18,25 @@ final class CommitCutter implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final CompletableFuture<Void> withheld = new CompletableFuture<>();
     private final AtomicInteger commits = new AtomicInteger();
+    private final boolean onlyAnswer;
 
     CommitCutter(int serverPort, int commit) throws IOException {
+        this(serverPort, commit, false);
+    }
+
+    /** Lets that commit reach the server, and withholds its answer. */
+    static CommitCutter ofAnswer(int serverPort, int commit) throws IOException {
+        return new CommitCutter(serverPort, commit, true);
+    }
+
+    private CommitCutter(int serverPort, int commit, boolean onlyAnswer) throws IOException {
+        this.onlyAnswer = onlyAnswer;
         start(() -> {
             try (Socket client = listener.accept();
                     Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
-                start(() -> server.getInputStream().transferTo(client.getOutputStream()));
+                start(() -> answer(server, client, commit));
                 forward(client, server, commit);
             }
         });
@@ -40,10 +51,19 @@ final class CommitCutter implements AutoCloseable {
             for (int found; (found = stream.indexOf(DISCHARGE, from)) >= 0; from = found + 1) {
                 commits.incrementAndGet();
             }
-            if (commits.get() < commit) {
+            if (onlyAnswer || commits.get() < commit) {
                 server.getOutputStream().write(buffer, 0, length);
             } else {
                 withheld.complete(null);
+            }
+        }
+    }
+
+    private void answer(Socket server, Socket client, int commit) throws IOException {
+        byte[] buffer = new byte[8192];
+        for (int length; (length = server.getInputStream().read(buffer)) >= 0; ) {
+            if (!onlyAnswer || commits.get() < commit) {
+                client.getOutputStream().write(buffer, 0, length);
             }
         }
     }

@@ -1,0 +1,49 @@
+package io.ngrid.jms.backlog;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The command line.
+ *
+ * @param client the directory with the broker's own client, or null for AMQP
+ * @param trustTargets whether to use a server that cannot guarantee that its queues keep every message
+ */
+record Arguments(@Nullable Path client, boolean trustTargets, String broker, String nodes, List<String> queues) {
+    static final String TRUST_TARGETS = "--trust-targets";
+
+    /** @throws IllegalArgumentException with an explanation for the user */
+    static Arguments parse(List<String> words) {
+        List<String> rest = new ArrayList<>(words);
+        boolean trustTargets = rest.remove(TRUST_TARGETS);
+        Path client = null;
+        int option = rest.indexOf("--client");
+        if (option >= 0) {
+            rest.remove(option);
+            if (option == rest.size()) {
+                throw new IllegalArgumentException("Name the directory with the broker's jars after --client.");
+            }
+            client = Path.of(rest.remove(option));
+        }
+        if (rest.size() < 3) {
+            throw new IllegalArgumentException("Name the old broker, NGrid's nodes and at least one queue.");
+        }
+        String broker = rest.get(0);
+        // A failover address would repeat messages within a batch.
+        if (broker.startsWith("-")) {
+            throw new IllegalArgumentException("'" + broker + "' is not an option.");
+        } else if (!broker.matches(client == null ? "amqps?://.+" : "(tcp|ssl)://.+")) {
+            throw new IllegalArgumentException(
+                    "The old broker's address must start with amqp:// or amqps://, or after --client DIRECTORY with tcp:// or ssl://.");
+        }
+        List<String> queues = List.copyOf(rest.subList(2, rest.size()));
+        for (String queue : queues) {
+            if (!queue.matches("[^=-][^=]*(=[^=]+)?")) {
+                throw new IllegalArgumentException("'" + queue + "' is neither QUEUE nor QUEUE=NEW_NAME.");
+            }
+        }
+        return new Arguments(client, trustTargets, broker, rest.get(1), queues);
+    }
+}

@@ -1,0 +1,69 @@
+package io.ngrid.jms.backlog;
+
+import jakarta.jms.Connection;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.MapMessage;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TextMessage;
+import java.time.Duration;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Asks a broker for its own count of a queue's messages. The result is empty if the broker refuses or ignores the request. */
+final class Counts {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private Counts() {}
+
+    /** Requires the statistics plugin. The request goes to a topic, so that a broker without the plugin does not store it. */
+    static OptionalLong ofActiveMq(Connection connection, String queue) {
+        String name = "queue://" + queue;
+        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
+            Message reply = ask(
+                    session, session.createTopic("ActiveMQ.Statistics.Destination." + name), session.createMessage());
+            return reply != null
+                            && Forwarded.withJmsType(reply, session) instanceof MapMessage statistics
+                            && name.equals(statistics.getString("destinationName"))
+                    ? OptionalLong.of(statistics.getLong("size"))
+                    : OptionalLong.empty();
+        } catch (JMSException refused) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Reads an attribute of a queue. All requests to Artemis require the permission {@code manage}. */
+    static OptionalLong ofArtemis(Connection connection, String queue, String attribute) {
+        return askArtemis(connection, queue, "_AMQ_Attribute", attribute, "[]");
+    }
+
+    static OptionalLong matchingInArtemis(Connection connection, String queue, String filter) {
+        return askArtemis(connection, queue, "_AMQ_OperationName", "countMessages", "[\"" + filter + "\"]");
+    }
+
+    private static OptionalLong askArtemis(
+            Connection connection, String queue, String kind, String name, String parameters) {
+        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
+            Message request = session.createTextMessage(parameters);
+            request.setStringProperty("_AMQ_ResourceName", "queue." + queue.replaceFirst(".*::", ""));
+            request.setStringProperty(kind, name);
+            return ask(session, session.createQueue("activemq.management"), request) instanceof TextMessage reply
+                            && String.valueOf(reply.getText()).matches("\\[\\d+]")
+                    ? OptionalLong.of(Long.parseLong(reply.getText().replaceAll("\\D", "")))
+                    : OptionalLong.empty();
+        } catch (JMSException refused) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private static @Nullable Message ask(Session session, Destination address, Message request) throws JMSException {
+        TemporaryQueue replies = session.createTemporaryQueue();
+        request.setJMSReplyTo(replies);
+        MessageConsumer consumer = session.createConsumer(replies);
+        session.createProducer(address).send(request);
+        return consumer.receive(PATIENCE.toMillis());
+    }
+}
