@@ -2,6 +2,7 @@ package io.ngrid.itests.amqp;
 
 import io.ngrid.testkit.Ports;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import org.apache.activemq.broker.ConnectionContext;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ProducerInfo;
 import org.apache.activemq.plugin.StatisticsBrokerPlugin;
+import org.apache.activemq.transport.TransportFactory;
+import org.apache.activemq.transport.amqp.AmqpTransportFactory;
 
 /**
  * An embedded broker with an AMQP port.
@@ -67,7 +70,7 @@ record OldBroker(
         return activeMq(directory, "jms", next -> new BrokerFilter(next) {
             @Override
             public void addProducer(ConnectionContext context, ProducerInfo producer) throws Exception {
-                if (producer.getDestination().isTopic()) {
+                if (producer.getDestination() instanceof Topic) {
                     throw new SecurityException("The user may not send to topics");
                 }
                 super.addProducer(context, producer);
@@ -78,6 +81,9 @@ record OldBroker(
     private static OldBroker activeMq(Path directory, String transformer, BrokerPlugin... plugins) throws Exception {
         int[] ports = Ports.free(2);
         BrokerService broker = new BrokerService();
+        broker.setBrokerName("old-" + ports[0]);
+        // A shared factory would attach the AMQP ports of all brokers to the latest one.
+        TransportFactory.registerTransportFactory("amqp", new AmqpTransportFactory());
         broker.setPlugins(plugins);
         broker.setPersistent(false);
         broker.setSchedulerSupport(true);
