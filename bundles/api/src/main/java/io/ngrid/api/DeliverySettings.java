@@ -1,11 +1,16 @@
 package io.ngrid.api;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster-wide delivery settings of a queue. Each setting may be {@code null}, meaning unset. The default applies
  * to an unset setting until the first application or configuration file that specifies a value sets it.
+ *
+ * <p>This record does not gain new components. Newer settings are passed by key through {@link #withOption}.
  *
  * @param maxDeliveries the number of deliveries after which a returned element becomes a dead letter, or 0 for no
  *     limit; {@value #DEFAULT_MAX_DELIVERIES} if unset
@@ -18,11 +23,12 @@ import org.jspecify.annotations.Nullable;
  *     {@link #DEFAULT_DEDUP_WINDOW}
  * @param topic the name of the {@link DistributedTopic} that the queue subscribes to; none if unset
  * @param filter the publications of that topic that enter the queue; all if unset
- * @param redeliveryDelay the first pause before a failed message returns to a JMS or AMQP client, at most a day; that of
+ * @param redeliveryDelay the pause after the second failed delivery to a JMS or AMQP client, at most a day; that of
  *     the AMQP server if unset
  * @param redeliveryDelayMax the limit up to which that pause doubles, at most a day; that of the AMQP server if unset
  * @param deadLetterExpired whether expired elements become dead letters; {@code false} if unset
  * @param policy the pattern of the policy from which the queue has its settings; none if unset
+ * @param options the other settings that are set, by key; see {@link #withOption}
  * @since 1.1
  */
 public record DeliverySettings(
@@ -37,7 +43,8 @@ public record DeliverySettings(
         @Nullable Duration redeliveryDelay,
         @Nullable Duration redeliveryDelayMax,
         @Nullable Boolean deadLetterExpired,
-        @Nullable String policy) {
+        @Nullable String policy,
+        Map<String, String> options) {
     /**
      * The default of {@code dedup.window}.
      *
@@ -60,6 +67,8 @@ public record DeliverySettings(
      * @throws ConfigurationException if a value is invalid
      */
     public DeliverySettings {
+        // Sorted, so that the text of the settings is the same on all nodes.
+        options = options.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(options)));
         if (maxDeliveries != null && maxDeliveries < 0) {
             throw new ConfigurationException("max.deliveries = " + maxDeliveries + "; allowed: 0 (no limit) or more");
         }
@@ -96,7 +105,53 @@ public record DeliverySettings(
     }
 
     /**
-     * Creates settings in which the last four are unset.
+     * Creates settings without options.
+     *
+     * @param maxDeliveries see the record
+     * @param elementTtl see the record
+     * @param capacityBytes see the record
+     * @param strict see the record
+     * @param deadLetters see the record
+     * @param dedupWindow see the record
+     * @param topic see the record
+     * @param filter see the record
+     * @param redeliveryDelay see the record
+     * @param redeliveryDelayMax see the record
+     * @param deadLetterExpired see the record
+     * @param policy see the record
+     * @since 1.6
+     */
+    public DeliverySettings(
+            @Nullable Integer maxDeliveries,
+            @Nullable Duration elementTtl,
+            @Nullable Long capacityBytes,
+            @Nullable Boolean strict,
+            @Nullable String deadLetters,
+            @Nullable Duration dedupWindow,
+            @Nullable String topic,
+            @Nullable HeaderFilter filter,
+            @Nullable Duration redeliveryDelay,
+            @Nullable Duration redeliveryDelayMax,
+            @Nullable Boolean deadLetterExpired,
+            @Nullable String policy) {
+        this(
+                maxDeliveries,
+                elementTtl,
+                capacityBytes,
+                strict,
+                deadLetters,
+                dedupWindow,
+                topic,
+                filter,
+                redeliveryDelay,
+                redeliveryDelayMax,
+                deadLetterExpired,
+                policy,
+                Map.of());
+    }
+
+    /**
+     * Creates settings in which those after {@code filter} are unset.
      *
      * @param maxDeliveries see the record
      * @param elementTtl see the record
@@ -178,6 +233,8 @@ public record DeliverySettings(
      * @return the merged settings
      */
     public DeliverySettings orElse(DeliverySettings others) {
+        Map<String, String> merged = new TreeMap<>(others.options);
+        merged.putAll(options);
         return new DeliverySettings(
                 maxDeliveries == null ? others.maxDeliveries : maxDeliveries,
                 elementTtl == null ? others.elementTtl : elementTtl,
@@ -190,7 +247,8 @@ public record DeliverySettings(
                 redeliveryDelay == null ? others.redeliveryDelay : redeliveryDelay,
                 redeliveryDelayMax == null ? others.redeliveryDelayMax : redeliveryDelayMax,
                 deadLetterExpired == null ? others.deadLetterExpired : deadLetterExpired,
-                policy == null ? others.policy : policy);
+                policy == null ? others.policy : policy,
+                merged);
     }
 
     /**
@@ -279,7 +337,7 @@ public record DeliverySettings(
     }
 
     /**
-     * Returns a copy with another first pause before a redelivery to a client.
+     * Returns a copy with another pause after the second failed delivery to a client.
      *
      * @param value the pause, or null to leave it unset
      * @return the copy
@@ -322,6 +380,38 @@ public record DeliverySettings(
         return copy(redeliveryDelay, redeliveryDelayMax, deadLetterExpired, value);
     }
 
+    /**
+     * Returns a copy with a setting that has no method of its own, as in {@code withOption("dead.letters.max", "1000")}. An unknown key
+     * or an invalid value causes a {@link ConfigurationException} when a queue is opened, created or changed with these settings.
+     *
+     * @param key the key in a queue's configuration file
+     * @param value the value in the syntax of that file, or null to leave it unset
+     * @return the copy
+     * @since 1.9
+     */
+    public DeliverySettings withOption(String key, @Nullable String value) {
+        Map<String, String> changed = new TreeMap<>(options);
+        if (value == null) {
+            changed.remove(key);
+        } else {
+            changed.put(key, value);
+        }
+        return new DeliverySettings(
+                maxDeliveries,
+                elementTtl,
+                capacityBytes,
+                strict,
+                deadLetters,
+                dedupWindow,
+                topic,
+                filter,
+                redeliveryDelay,
+                redeliveryDelayMax,
+                deadLetterExpired,
+                policy,
+                changed);
+    }
+
     private DeliverySettings copy(
             @Nullable Duration delay,
             @Nullable Duration delayMax,
@@ -339,7 +429,8 @@ public record DeliverySettings(
                 delay,
                 delayMax,
                 expired,
-                pattern);
+                pattern,
+                options);
     }
 
     private DeliverySettings copy(
@@ -351,7 +442,19 @@ public record DeliverySettings(
             @Nullable Duration window,
             @Nullable String source,
             @Nullable HeaderFilter selection) {
-        return new DeliverySettings(max, ttl, bytes, ordered, letters, window, source, selection)
-                .copy(redeliveryDelay, redeliveryDelayMax, deadLetterExpired, policy);
+        return new DeliverySettings(
+                max,
+                ttl,
+                bytes,
+                ordered,
+                letters,
+                window,
+                source,
+                selection,
+                redeliveryDelay,
+                redeliveryDelayMax,
+                deadLetterExpired,
+                policy,
+                options);
     }
 }

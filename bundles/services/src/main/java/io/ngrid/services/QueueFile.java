@@ -85,6 +85,12 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
         String dead_letters() default "";
 
         @AttributeDefinition(
+                name = "dead.letters.max",
+                required = false,
+                description = "Maximum number of dead letters, beyond which the oldest are dropped; none for no limit.")
+        String dead_letters_max() default "";
+
+        @AttributeDefinition(
                 description = "With strict, the elements of one receive must be settled before more are delivered.",
                 options = {@Option("normal"), @Option("strict")})
         String order() default "normal";
@@ -106,7 +112,7 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
                 name = "redelivery.delay",
                 required = false,
                 description =
-                        "Pause before a failed message returns to a JMS or AMQP client; none for that of the server.")
+                        "Pause after the second failed delivery to a JMS or AMQP client; none for that of the server.")
         String redelivery_delay() default "";
 
         @AttributeDefinition(
@@ -114,6 +120,13 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
                 required = false,
                 description = "Limit up to which that pause doubles; none for that of the server.")
         String redelivery_delay_max() default "";
+
+        @AttributeDefinition(
+                name = "redelivery.delay.first",
+                required = false,
+                description =
+                        "Pause after the first failed delivery to a JMS or AMQP client; none for that of the server.")
+        String redelivery_delay_first() default "";
 
         @AttributeDefinition(
                 name = "expiry.policy",

@@ -25,6 +25,8 @@ class SettingsTextTest {
             Map.entry("element.ttl", "90m"),
             Map.entry("max.deliveries", "3"),
             Map.entry("dead.letters", "failed"),
+            Map.entry("dead.letters.max", "9"),
+            Map.entry("redelivery.delay.first", "3s"),
             Map.entry("order", "strict"),
             Map.entry("dedup.window", "1h"),
             Map.entry("topic", "orders"),
@@ -70,7 +72,8 @@ class SettingsTextTest {
                                 Duration.ofSeconds(2),
                                 Duration.ofMinutes(1),
                                 true,
-                                "orders.*")));
+                                "orders.*",
+                                Map.of("dead.letters.max", "9", "redelivery.delay.first", "3s"))));
     }
 
     @Test

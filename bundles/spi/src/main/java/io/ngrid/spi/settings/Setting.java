@@ -52,6 +52,7 @@ public final class Setting<S, T> {
     private String member;
     private String label;
     private boolean hasOption;
+    private boolean byKey;
     private @Nullable String required;
     private int level;
     private int flag;
@@ -112,6 +113,16 @@ public final class Setting<S, T> {
     Setting<S, T> withOption() {
         hasOption = true;
         return this;
+    }
+
+    /** Marks the setting of a {@link QueueOption}. */
+    Setting<S, T> byKey() {
+        byKey = true;
+        return this;
+    }
+
+    boolean isByKey() {
+        return byKey;
     }
 
     /** Names another setting without which this one has no effect. */
@@ -238,6 +249,10 @@ public final class Setting<S, T> {
     public String text(S settings) {
         T value = effective(settings);
         return value != null ? formatter.apply(value) : removable ? NONE : "";
+    }
+
+    String format(T value) {
+        return formatter.apply(value);
     }
 
     private static String standardFormat(Object value) {

@@ -1,10 +1,12 @@
 package io.ngrid.spi.settings;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.Setting.Role;
@@ -39,6 +41,14 @@ public final class Settings {
     public static final Value<HeaderFilter> FILTER = Value.text(
                     "all, or conditions on headers such as region=eu|us, type=order")
             .map(HeaderFilter::parse);
+
+    /** The number of dead letters that a queue keeps [Q50]. */
+    public static final QueueOption<Long> DEAD_LETTERS_MAX =
+            new QueueOption<>("dead.letters.max", Long.class, Value.number(1, Long.MAX_VALUE));
+
+    /** The pause after the first failed delivery to a client. */
+    public static final QueueOption<Duration> REDELIVERY_DELAY_FIRST =
+            new QueueOption<>("redelivery.delay.first", Duration.class, REDELIVERY_DELAY);
 
     /** The settings of a queue. */
     public static final SettingsTable<QueueSettings> QUEUE = new SettingsTable<>(
@@ -121,6 +131,13 @@ public final class Settings {
                             .withOption()
                             .fromLevel(4)
                             .storedAtBit(0),
+                    DEAD_LETTERS_MAX
+                            .setting()
+                            .described(
+                                    "Maximum number of dead letters, beyond which the oldest are dropped; none for no limit.")
+                            .orNone()
+                            .fromLevel(12)
+                            .storedAtBit(8),
                     delivery(
                                     "dedup.window",
                                     Duration.class,
@@ -172,7 +189,7 @@ public final class Settings {
                                     DeliverySettings::redeliveryDelay,
                                     DeliverySettings::withRedeliveryDelay)
                             .described(
-                                    "Pause before a failed message returns to a JMS or AMQP client; none for that of the server.")
+                                    "Pause after the second failed delivery to a JMS or AMQP client; none for that of the server.")
                             .orNone()
                             .fromLevel(11)
                             .storedAtBit(4),
@@ -186,6 +203,13 @@ public final class Settings {
                             .orNone()
                             .fromLevel(11)
                             .storedAtBit(5),
+                    REDELIVERY_DELAY_FIRST
+                            .setting()
+                            .described(
+                                    "Pause after the first failed delivery to a JMS or AMQP client; none for that of the server.")
+                            .orNone()
+                            .fromLevel(12)
+                            .storedAtBit(9),
                     delivery(
                                     "expiry.policy",
                                     Boolean.class,
@@ -265,6 +289,32 @@ public final class Settings {
                     .storedAtBit(0)));
 
     private Settings() {}
+
+    /**
+     * Returns a queue's settings with its options spelt as the cluster stores them, so that equal values compare as equal.
+     *
+     * @throws ConfigurationException if an option is unknown or invalid
+     */
+    public static QueueSettings normalized(QueueSettings queue) {
+        QueueSettings result = queue;
+        for (String key : queue.deliveries().options().keySet()) {
+            Setting<QueueSettings, ?> setting = option(queue.name(), key);
+            result = setting.with(result, setting.get(queue));
+        }
+        return result;
+    }
+
+    private static Setting<QueueSettings, ?> option(String queue, String key) {
+        List<Setting<QueueSettings, ?>> options =
+                QUEUE.optional().stream().filter(Setting::isByKey).toList();
+        List<String> keys = options.stream().map(Setting::key).toList();
+        if (!keys.contains(key)) {
+            throw new ConfigurationException(
+                    "the settings of queue " + queue + " have the unknown option " + Printable.value(key)
+                            + "; allowed: " + String.join(", ", keys) + ". The other settings have their own methods");
+        }
+        return options.get(keys.indexOf(key));
+    }
 
     /** Declares a component of {@link DeliverySettings}. */
     private static <T> Setting<QueueSettings, T> delivery(

@@ -181,10 +181,11 @@ class SettingsTest {
 
     @Test
     void everyComponentOfTheApiIsDeclared() {
-        // Apart from their settings, the records hold a name and the delivery settings.
+        // Apart from their settings, the records hold a name, the delivery settings and the options.
         assertThat(Settings.QUEUE.all())
+                .filteredOn(setting -> !setting.isByKey())
                 .hasSize(QueueSettings.class.getRecordComponents().length
-                        - 2
+                        - 3
                         + DeliverySettings.class.getRecordComponents().length);
         assertThat(Settings.TOPIC.all()).hasSize(TopicSettings.class.getRecordComponents().length - 1);
         assertThat(Settings.MAP.all()).hasSize(MapSettings.class.getRecordComponents().length - 1);
@@ -195,5 +196,40 @@ class SettingsTest {
         assertThatThrownBy(() -> Settings.MAP.read(file()))
                 .hasMessageContaining("name = ")
                 .hasMessageContaining("allowed");
+    }
+
+    private static QueueSettings withOption(String key, String value) {
+        return QueueSettings.of("orders", "string").with(DeliverySettings.UNSET.withOption(key, value));
+    }
+
+    @Test
+    void optionsHaveOneSpelling() {
+        assertThat(Settings.normalized(withOption("redelivery.delay.first", "60s")))
+                .isEqualTo(withOption("redelivery.delay.first", "1m"));
+        assertThat(Settings.normalized(withOption("dead.letters.max", "none")).deliveries())
+                .isEqualTo(DeliverySettings.UNSET);
+    }
+
+    @Test
+    void optionsSurviveCopiesAndAreMergedByKey() {
+        DeliverySettings own =
+                DeliverySettings.UNSET.withOption("a", "1").withStrict(true).withPolicy("*");
+
+        assertThat(own.orElse(DeliverySettings.UNSET.withOption("a", "2").withOption("b", "3"))
+                        .options())
+                .isEqualTo(Map.of("a", "1", "b", "3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dead.letters.max, 0, a whole number from 1",
+        "redelivery.delay.first, 2d, to 1d",
+        "dead.letter.max, 1, allowed: dead.letters.max",
+        "max.deliveries, 1, their own methods"
+    })
+    void refusesAnInvalidOption(String key, String value, String advice) {
+        assertThatThrownBy(() -> Settings.normalized(withOption(key, value)))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll(key, advice);
     }
 }

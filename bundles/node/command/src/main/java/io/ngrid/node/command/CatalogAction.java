@@ -18,6 +18,10 @@ public sealed interface CatalogAction extends Action {
      * {@link Result.Failed} if it exists with conflicting settings.
      */
     record CreateQueue(QueueSettings settings) implements CatalogAction {
+        public CreateQueue {
+            settings = Settings.normalized(settings);
+        }
+
         @Override
         public int level() {
             return Math.max(opcode().level, levelOf(settings));
@@ -92,6 +96,10 @@ public sealed interface CatalogAction extends Action {
      * @param exists true to change an existing queue, false to create one
      */
     record DefineQueue(QueueSettings settings, boolean exists) implements CatalogAction {
+        public DefineQueue {
+            settings = Settings.normalized(settings);
+        }
+
         @Override
         public int level() {
             return Math.max(opcode().level, levelOf(settings));
@@ -237,6 +245,15 @@ public sealed interface CatalogAction extends Action {
      * @param settings with a new name that starts with {@code temporary:}
      */
     record CreateTemporary(QueueSettings settings, long leaseNanos) implements CatalogAction {
+        public CreateTemporary {
+            settings = Settings.normalized(settings);
+        }
+
+        @Override
+        public int level() {
+            return Math.max(opcode().level, levelOf(settings));
+        }
+
         @Override
         public long bytes() {
             return 0;
@@ -301,6 +318,15 @@ public sealed interface CatalogAction extends Action {
      */
     record CreateSubscription(
             QueueSettings settings, @Nullable Provenance provenance) implements CatalogAction {
+        public CreateSubscription {
+            settings = Settings.normalized(settings);
+        }
+
+        @Override
+        public int level() {
+            return Math.max(opcode().level, levelOf(settings));
+        }
+
         @Override
         public long bytes() {
             return 0;
@@ -366,9 +392,13 @@ public sealed interface CatalogAction extends Action {
     }
 
     private static int levelOf(QueueSettings settings) {
-        return Names.isTopic(settings.name()) || Names.isTemporary(settings.name())
+        int level = Settings.QUEUE.level(settings);
+        // Released logs can hold such a queue with a setting of level 11 at level 10, and must be applied as before
+        // [U1].
+        return level < FeatureLevel.QUEUE_OPTIONS
+                        && (Names.isTopic(settings.name()) || Names.isTemporary(settings.name()))
                 ? FeatureLevel.TOPICS
-                : Settings.QUEUE.level(settings);
+                : level;
     }
 
     /** Implemented by the state machine. */

@@ -327,6 +327,10 @@ final class PreservedState {
                     "DeliverySettings.policy",
                     s -> keyed(s).settings().deliveries().policy(),
                     "k*/ü"),
+            same(
+                    "DeliverySettings.options",
+                    s -> keyed(s).settings().deliveries().options(),
+                    "{dead.letters.max=5, redelivery.delay.first=1500ms}"),
             same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
             same("DedupKeys.byAge", s -> keyed(s).dedupKeyCount(), 2),
             same("DedupKeys.byAge", s -> List.copyOf(keyTimes(s).keySet()), List.of(OLD_KEY, YOUNG_KEY)),
@@ -463,6 +467,8 @@ final class PreservedState {
                         .withRedeliveryDelay(Duration.ZERO)
                         .withRedeliveryDelayMax(Duration.ofMinutes(1))
                         .withDeadLetterExpired(true)
+                        .withOption("dead.letters.max", "5")
+                        .withOption("redelivery.delay.first", "1500ms")
                         .withPolicy("k*/ü"))));
         for (int i = 0; i < 6; i++) {
             grid.run(new QueueAction.OfferWith(

@@ -325,6 +325,14 @@ final class ActionTable {
                                     .withDeadLetterExpired(true)
                                     .withPolicy("n*")),
                             false)),
+            row(
+                    "define-with-options",
+                    12,
+                    new CatalogAction.DefineQueue(
+                            NEW_QUEUE.with(DeliverySettings.UNSET
+                                    .withOption("dead.letters.max", "1000")
+                                    .withOption("redelivery.delay.first", "1s")),
+                            false)),
             row("delete-temporary", 1, new CatalogAction.DeleteQueue(TEMPORARY, "", true)),
             row("publish", 0, PUBLISH, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row(
