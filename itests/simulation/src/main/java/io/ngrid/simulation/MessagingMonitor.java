@@ -131,6 +131,7 @@ final class MessagingMonitor {
             monitor.require(model.queues.containsKey(name) || !isOurs(name), "[Q37]", () -> name + " still exists");
         }
         model.queues.forEach((name, expected) -> {
+            expected.trimDeadLetters();
             QueueState queue = state.queue(name);
             if (queue == null) {
                 monitor.fail("[Q37]", name + " was deleted early");

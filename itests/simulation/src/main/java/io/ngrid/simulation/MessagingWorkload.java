@@ -18,6 +18,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ final class MessagingWorkload {
     private final Recorder recorder;
     private final SplittableRandom random;
     private final long timeoutNanos;
+    private final boolean limitsDeadLetters;
     private final MessagingOwners owners;
     private final MessagingConsumers consumers;
     private final List<Action> publications = new ArrayList<>();
@@ -82,6 +84,7 @@ final class MessagingWorkload {
         this.recorder = recorder;
         this.random = new SplittableRandom(plan.seed() * 31 + 7);
         this.timeoutNanos = plan.operationTimeoutNanos();
+        this.limitsDeadLetters = plan.limitsDeadLetters();
         this.owners = new MessagingOwners(this, random.split());
         this.consumers = new MessagingConsumers(cluster, this, random.split(), timeoutNanos, plan.seed());
         monitor.activate();
@@ -151,6 +154,9 @@ final class MessagingWorkload {
                     .forEach(settings -> write(node, new CatalogAction.DefineQueue(settings, false)));
         }
         owners.act(node);
+        if (limitsDeadLetters && node.client().level() >= FeatureLevel.QUEUE_OPTIONS && random.nextInt(15) == 0) {
+            limitDeadLetters(node);
+        }
         int kind = random.nextInt(100);
         if (kind < 22) {
             publish(node);
@@ -170,6 +176,21 @@ final class MessagingWorkload {
         write(
                 node,
                 new CatalogAction.DefineQueue(ranked.with(ranked.deliveries().withDeadLetterExpired(kept)), true));
+    }
+
+    /** Sets, changes or removes the limit of a queue [Q50]. */
+    private void limitDeadLetters(SimulatedNode node) {
+        QueueSettings queue = CONSUMED.get(random.nextInt(2));
+        long max = random.nextInt(3);
+        write(
+                node,
+                new CatalogAction.DefineQueue(
+                        queue.with(Settings.DEAD_LETTERS_MAX.with(queue.deliveries(), max == 0 ? null : max)), true));
+        for (int i = 0; i < 3; i++) { // consumers alone rarely reach the limit
+            Action letter = new DeliveryAction.SendDeadLetter(
+                    queue.name(), offer(RANKED).element());
+            write(node, new CompositeAction.Atomically(List.of(), List.of(letter)));
+        }
     }
 
     private void changeCatalog(SimulatedNode node) {

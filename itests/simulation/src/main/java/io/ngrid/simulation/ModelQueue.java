@@ -8,11 +8,10 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.simulation.ModelElement.Content;
+import io.ngrid.spi.settings.Settings;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -33,7 +32,7 @@ final class ModelQueue {
 
     final long created;
     final NavigableMap<Long, ModelElement> elements = new TreeMap<>();
-    final Map<Long, Content> deadLetters = new HashMap<>();
+    final NavigableMap<Long, Content> deadLetters = new TreeMap<>();
 
     /** The values that the current entry has appended, in order. */
     final List<Long> appended = new ArrayList<>();
@@ -145,6 +144,16 @@ final class ModelQueue {
     void addDeadLetter(Content content) {
         deadLetters.put(tail++, content);
         appended.add(content.value());
+    }
+
+    /** Applies the limit [Q50]. The workload leases no dead letters. */
+    void trimDeadLetters() {
+        Long max = Settings.DEAD_LETTERS_MAX.get(settings.deliveries());
+        while (max != null && deadLetters.size() > max) {
+            deadLetters.pollFirstEntry();
+            dropped++;
+            cases.add(MessagingCase.DEAD_LETTER_DROPPED);
+        }
     }
 
     /** Returns false if there is no such dead letter. */
@@ -414,6 +423,7 @@ final class ModelQueue {
                 element.due = 0;
             }
         }
+        trimDeadLetters();
         return any;
     }
 

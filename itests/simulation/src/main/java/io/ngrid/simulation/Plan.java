@@ -166,6 +166,11 @@ record Plan(
         return seed > LAST_SEED_WITHOUT_TOPICS && hasKeysAndLocks() && !hasGreedyQueue();
     }
 
+    /** Whether the queues of that workload get limits on their dead letters. No seed that detects a mutant is among these. */
+    boolean limitsDeadLetters() {
+        return seed % 10 == 3;
+    }
+
     /** Whether the size limits are scaled down, and clients use values near them. Two variations have their own limits and values. */
     boolean hasScaledLimits() {
         return seed > LAST_SEED_WITHOUT_SIZES

@@ -672,6 +672,7 @@ public record NodeStatus(
      * @param next the ready element that a consumer without a selector would get; -1 if there is none, or if the oldest element is
      *     in flight or waits for a retry
      * @param oldestDelivery a number that changes whenever the oldest element is delivered, or returned with a delay; 0 while it is ready
+     * @param deadDropped the part of {@code dropped} that were dead letters beyond {@code dead.letters.max}
      */
     public record DeliveryView(
             String deadLetters,
@@ -688,7 +689,44 @@ public record NodeStatus(
             @Nullable Blocker blocker,
             @Nullable Blocker oldest,
             long next,
-            long oldestDelivery) {
+            long oldestDelivery,
+            long deadDropped) {
+
+        /** Creates the statistics of a queue that has dropped no dead letters. */
+        public DeliveryView(
+                String deadLetters,
+                long inFlight,
+                long delayed,
+                long dead,
+                long acked,
+                long expired,
+                long dropped,
+                long redelivered,
+                long oldestMillis,
+                String oldestHolder,
+                long blocked,
+                @Nullable Blocker blocker,
+                @Nullable Blocker oldest,
+                long next,
+                long oldestDelivery) {
+            this(
+                    deadLetters,
+                    inFlight,
+                    delayed,
+                    dead,
+                    acked,
+                    expired,
+                    dropped,
+                    redelivered,
+                    oldestMillis,
+                    oldestHolder,
+                    blocked,
+                    blocker,
+                    oldest,
+                    next,
+                    oldestDelivery,
+                    0);
+        }
 
         /** Creates statistics that do not follow the deliveries of single elements. */
         public DeliveryView(

@@ -25,6 +25,7 @@ import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.Settings;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,10 @@ final class ClusterLoader implements ContentSink {
     private String section = "";
     private long expected;
     private boolean onlyDeadLetters;
+
+    /** The dead letters that the current queue had, and those that have been added. */
+    private long deadLetterCount;
+
     private @Nullable Duration savedTtl;
 
     /**
@@ -126,7 +131,9 @@ final class ClusterLoader implements ContentSink {
             saved = new QueueSettings(
                     name, codec, saved.classes(), current.capacity(), current.fullPolicy(), current.deliveries());
         }
-        define(settings.define(saved, next.level(), next.provenance(), existing));
+        deadLetterCount =
+                existing == null ? 0 : catalog.state().counts(existing).dead();
+        define(settings.define(saved, next.level(), next.provenance(), existing, deadLetterCount));
         if (Names.isTopic(name)) {
             loaded.remove(section); // it has no elements to count
             count("topics", 1);
@@ -327,6 +334,7 @@ final class ClusterLoader implements ContentSink {
             execute(addElements());
             count(section, elements.size() - dead);
             count("queue " + deadLetters, dead);
+            noteDroppedDeadLetters(dead);
         } else if (!entries.isEmpty()) {
             RestoreAction.PutEntries put = new RestoreAction.PutEntries(name, List.copyOf(entries));
             execute(
@@ -343,6 +351,15 @@ final class ClusterLoader implements ContentSink {
         elements.clear();
         entries.clear();
         bytes = 0;
+    }
+
+    private void noteDroppedDeadLetters(long added) {
+        Long max = Settings.DEAD_LETTERS_MAX.get(currentQueue().settings().deliveries());
+        if (max != null && deadLetterCount <= max && deadLetterCount + added > max) {
+            notes.add(section + " drops its oldest dead letters, because it has " + Settings.DEAD_LETTERS_MAX.key()
+                    + " = " + max + ". To keep all, raise that limit with ngrid:queue-set, and load them again");
+        }
+        deadLetterCount += added;
     }
 
     /** A cluster at an older feature level can still load everything that its own actions express. */

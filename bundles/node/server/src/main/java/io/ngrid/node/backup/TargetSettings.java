@@ -43,8 +43,17 @@ final class TargetSettings {
         return (Names.isTopic(saved.name()) ? "topic " : "queue ") + Names.unqualified(saved.name());
     }
 
-    /** The action that creates or completes the target queue. */
-    Action define(QueueSettings saved, int level, @Nullable Provenance provenance, @Nullable QueueState target) {
+    /**
+     * The action that creates or completes the target queue.
+     *
+     * @param deadLetters the number that the target has
+     */
+    Action define(
+            QueueSettings saved,
+            int level,
+            @Nullable Provenance provenance,
+            @Nullable QueueState target,
+            long deadLetters) {
         String subject = subject(saved);
         checkLevel(subject, saved.codec(), level);
         if (target == null && saved.deliveries().topic() != null && clusterLevel >= FeatureLevel.PROVENANCE) {
@@ -66,6 +75,9 @@ final class TargetSettings {
         DeliverySettings adopted = wanted.withDeadLetters(null);
         if (current.deliveries().topic() != null) { // a filter would withhold publications that it gets today
             adopted = adopted.withFilter(null);
+        }
+        if (deadLetters > 0) { // a limit would drop them
+            adopted = Settings.DEAD_LETTERS_MAX.with(adopted, null);
         }
         QueueSettings result = target.totalSize() > 0 ? current : Settings.QUEUE.orElse(current, saved.with(adopted));
         compare(subject, QUEUE_ORDER, result, saved);

@@ -443,6 +443,26 @@ class ClusterLoaderTest {
     }
 
     @Test
+    void aLimitOnDeadLettersNeedsItsLevelAndItsDropsAreReported() throws IOException {
+        String limited = QUEUE.replace("}", ",'deadLettersMax':2}");
+        assertThatThrownBy(() -> dryRun(FeatureLevel.QUEUE_OPTIONS - 1, limited))
+                .hasMessageContaining("requires feature level 12");
+        assertRejected(limited.replace('2', '0'), "dead.letters.max");
+
+        assertThat(load(limited + DEAD.repeat(3), false)).contains("queue q drops its oldest dead letters");
+        assertThat(queue("q.dlq")).hasSize(2);
+    }
+
+    @Test
+    void aQueueWithDeadLettersAdoptsNoLimitOnThem() throws IOException {
+        load(QUEUE + DEAD + DEAD, false);
+
+        assertThat(load(QUEUE.replace("}", ",'deadLettersMax':1}"), true))
+                .contains("keeps its dead.letters.max = none");
+        assertThat(queue("q.dlq")).hasSize(2);
+    }
+
+    @Test
     void anExistingQueueAdoptsSettingsOnlyWhileEmptyAndDifferencesAreReported() throws IOException {
         load(QUEUE.replace("}", ",'maxDeliveries':5}"), false);
         assertThat(load(QUEUE.replace("}", ",'maxDeliveries':3,'strict':true}") + ELEMENT, false))

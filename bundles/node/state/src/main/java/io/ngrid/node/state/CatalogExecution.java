@@ -16,6 +16,7 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Provenance;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Topics;
 import java.util.ArrayList;
 import java.util.List;
@@ -330,8 +331,9 @@ final class CatalogExecution implements CatalogAction.Handler {
     }
 
     private static QueueSettings deadLetterSettings(QueueSettings settings, String name) {
-        return new QueueSettings(
-                name, settings.codec(), settings.classes(), Long.MAX_VALUE, FullPolicy.REJECT, DeliverySettings.UNSET);
+        DeliverySettings limit = Settings.DEAD_LETTERS_MAX.with(
+                DeliverySettings.UNSET, Settings.DEAD_LETTERS_MAX.get(settings.deliveries()));
+        return new QueueSettings(name, settings.codec(), settings.classes(), Long.MAX_VALUE, FullPolicy.REJECT, limit);
     }
 
     /** Also updates the dead-letter queue, whose elements use the same codec and classes. */

@@ -35,14 +35,16 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private static final Result STALE = new Result.Flag(false);
 
     /** The effect of a deadline on an element. The codes are part of the state hash and must not change. */
-    private enum Transition {
+    enum Transition {
         READY(1),
         EXPIRED(2),
         DEAD(3),
         /** The whole queue. */
-        DELETED(4);
+        DELETED(4),
+        /** A dead letter beyond the limit. */
+        DROPPED(5);
 
-        private final int code;
+        final int code;
 
         Transition(int code) {
             this.code = code;
@@ -399,6 +401,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     /** Processes a queue's earliest deadline, and returns the number of elements affected, up to the limit. */
     int processDue(QueueState queue, int limit) {
+        if (queue.excessDeadLetters() > 0) {
+            return DeadLetterLimit.trim(execution, queue, limit);
+        }
         if (queue.ownerDeadline() <= now && now >= execution.expiry().graceEnd()) {
             execution.delete(queue); // [Q37]
             execution.transitions(queue.created(), 0, Transition.DELETED.code);

@@ -75,6 +75,7 @@ final class Execution implements Action.Executor {
     private Producers producers;
     private Locks locks;
     private String caller = "";
+    private boolean changedDeadLetters;
 
     /** The queue that the current batch is {@linkplain QueueState#editing editing}, if any. */
     private @Nullable String edited;
@@ -119,6 +120,13 @@ final class Execution implements Action.Executor {
             }
         } else {
             processDue();
+        }
+    }
+
+    /** Completes the entry after its payload. */
+    void end() {
+        if (changedDeadLetters) {
+            DeadLetterLimit.enforce(this);
         }
     }
 
@@ -312,6 +320,7 @@ final class Execution implements Action.Executor {
         subscriptions = subscriptions.changed(before, after);
         queues = queues.put(after.settings().name(), after);
         names.addQueue(after.settings().name());
+        changedDeadLetters |= after.origin() != null;
     }
 
     void delete(QueueState queue) {

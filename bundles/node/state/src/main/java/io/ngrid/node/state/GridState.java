@@ -150,6 +150,7 @@ public record GridState(
             latest = configuration(entry);
             execution.configure(configuration, latest);
         }
+        execution.end();
         return new ApplyResult(
                 execution.stateAfter(this, entry, latest, outcome),
                 outcome,
@@ -393,9 +394,9 @@ public record GridState(
                 dead,
                 acked,
                 polled,
-                totals.expired(),
+                queue.origin() != null ? 0 : totals.expired(),
                 queue.origin() != null
-                        ? 0
+                        ? queue.droppedDeadLetters()
                         : queue.offered() - queue.totalSize() - dead - acked - polled - totals.expired(),
                 totals.redelivered());
     }

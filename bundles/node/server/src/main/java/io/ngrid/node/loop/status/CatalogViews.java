@@ -193,7 +193,8 @@ final class CatalogViews {
                 oldestDelivery == 0 && queue.available() > 0
                         ? queue.inDeliveryOrder(0, 1).get(0)
                         : -1,
-                oldestDelivery);
+                oldestDelivery,
+                state.deadLettersOf(queue).droppedDeadLetters());
     }
 
     private static @Nullable Blocker element(QueueState queue, Backlog backlog, long sequence) {

@@ -13,6 +13,7 @@ import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Provenance;
+import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -295,6 +296,30 @@ public final class QueueState {
         return limit > 0 && attempts >= limit ? deadLetters : null;
     }
 
+    // ---- the limit of a dead-letter queue [Q50]
+
+    /** The number of dead letters that this dead-letter queue has to drop; 0 for any other queue. */
+    public long excessDeadLetters() {
+        Long max = origin == null ? null : Settings.DEAD_LETTERS_MAX.get(settings.deliveries());
+        return max == null ? 0 : Math.max(0, totalSize() - held().inFlight() - max);
+    }
+
+    /** The lowest dead letter that is not in flight. There must be one. */
+    public long oldestDeadLetter() {
+        return Objects.requireNonNull(deliveries.records().others().ceiling(0)).key;
+    }
+
+    /** Removes a dead letter, and counts it as dropped. */
+    public QueueState dropDeadLetter(long sequence) {
+        QueueState rest = without(sequence);
+        return rest.with(rest.deliveries.counted(0, 1));
+    }
+
+    /** The total that this dead-letter queue has dropped; 0 for any other queue. Dead letters never expire, so it uses that counter. */
+    public long droppedDeadLetters() {
+        return origin == null ? 0 : totals().expired();
+    }
+
     // ---- time
 
     public long ttlNanos() {
@@ -352,6 +377,9 @@ public final class QueueState {
 
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
+        if (excessDeadLetters() > 0) {
+            return 0; // overdue, so that ticks drop what one entry could not [Q50]
+        }
         long end = Math.min(deliveries.earliestDeadline(), options().expiries().aggregate());
         if (settings.deliveries().elementTtl() == null) {
             return end;
