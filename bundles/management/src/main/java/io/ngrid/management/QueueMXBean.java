@@ -76,6 +76,9 @@ public interface QueueMXBean {
     @Description(value = "Elements cleared or dropped for newer ones since the queue was created.", unit = "elements")
     long getDropped();
 
+    @Description(value = "Dead letters dropped at dead.letters.max since the queue was created.", unit = "elements")
+    long getDeadLettersDropped();
+
     @Description(value = "Redeliveries since the queue was created.", unit = "deliveries")
     long getRedelivered();
 

@@ -4,6 +4,7 @@ import io.ngrid.api.Names;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.TopicSummary;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeStatus.MapView;
 import io.ngrid.spi.view.NodeStatus.QueueView;
@@ -119,6 +120,14 @@ final class DataMetrics {
                 "queue_dropped",
                 "Elements purged, or dropped for newer ones.",
                 queue -> queue.deliveries().dropped());
+        List<QueueView> limited = all.stream()
+                .filter(queue -> Settings.DEAD_LETTERS_MAX.get(queue.settings()) != null)
+                .toList();
+        out.each(limited, queue -> Labels.of("queue", queue.name()))
+                .counter(
+                        "queue_dead_letters_dropped",
+                        "Dead letters dropped at dead.letters.max.",
+                        queue -> queue.deliveries().deadDropped());
     }
 
     private static void topics(List<TopicSummary> all, boolean counts, Families out) {

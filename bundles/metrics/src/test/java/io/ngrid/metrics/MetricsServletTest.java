@@ -154,6 +154,8 @@ class MetricsServletTest {
     @Test
     void manualAndRulesNameTheExportedMetrics() throws Exception {
         workload();
+        DeliverySettings limited = DeliverySettings.UNSET.withOption("dead.letters.max", "1");
+        nodes.node(1).createQueue(QueueSettings.of("limited", "string").with(limited));
         nodes.node(1).topic("news", Codecs.string()).subscribe("mail", HeaderFilter.ALL);
         management.addGateway(new FakeGateway(), "");
         management.monitoring().statusNow();
@@ -280,6 +282,20 @@ class MetricsServletTest {
         management.monitoring().statusNow();
         assertThat(series().stream().filter(line -> line.contains("queue=\"")).count())
                 .isEqualTo(14_000);
+    }
+
+    @Test
+    void aQueueThatLimitsItsDeadLettersCountsTheDrops() throws InterruptedException {
+        NGridNode node = watch(cluster(1).start(1));
+        await().atMost(LONG).until(node::canServe);
+        DistributedQueue<String> queue = node.queue(
+                QueueSettings.of("q", "string").with(DeliverySettings.UNSET.withOption("dead.letters.max", "1")),
+                Codecs.string());
+        queue.addAll(List.of("a", "b", "c"));
+
+        queue.receive(3, LONG, LONG).forEach(delivery -> delivery.reject("bad"));
+
+        awaitSeries("ngrid_queue_dead_letters_dropped_total{queue=\"q\"} 2.0");
     }
 
     @Test

@@ -147,6 +147,9 @@ final class QueueTables {
                 table.row(setting.key(), setting.text(optional));
             }
         }
+        if (deliveries.deadDropped() > 0) {
+            table.row("Dead dropped", deliveries.deadDropped());
+        }
         if (deliveries.blocked() > 0) {
             table.row("Scheduled", deliveries.delayed() - deliveries.blocked());
             table.row("Blocked", deliveries.blocked());

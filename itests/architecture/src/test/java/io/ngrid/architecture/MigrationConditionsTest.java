@@ -183,4 +183,28 @@ class MigrationConditionsTest {
         assertThat(queues.settings("old"))
                 .containsAllEntriesOf(Map.of("element.ttl", "none", "capacity", "9", "policy", "o*"));
     }
+
+    @Test
+    void deadLettersAreLimitedByThePolicyOfTheirQueue() throws IOException {
+        WatchedNode node = start(1, 1);
+        JMSContext jms = connect(serve(node, Map.of("*.dlq", Map.of("capacity", "2"))));
+        for (int i = 0; i < 5; i++) {
+            jms.createProducer().send(jms.createQueue("prices.dlq"), "text");
+        }
+
+        node.awaitFinding("policy-ignored", "node-1");
+        assertThat(advice(node, "policy-ignored")).singleElement().asString().contains("dead.letters.max");
+
+        serve(node, Map.of("*", Map.of("dead.letters.max", "2")));
+        node.awaitEndOf("policy-ignored");
+        PolicyOperations policies = node.management.policies(OPERATOR);
+        Change change = policies.preview("prices").get(0);
+        assertThat(change.effects()).isEqualTo("discards 3 dead letters");
+        policies.apply(change);
+
+        eventually()
+                .untilAsserted(() -> assertThat(
+                                node.management.monitoring().allFindings().toString())
+                        .contains("has 2 dead letters, and has dropped 3 at dead.letters.max."));
+    }
 }

@@ -114,7 +114,11 @@ final class NodeNotifications {
                 + queue.deliveries().inFlight()
                 + queue.deliveries().delayed();
         return Math.max(
-                queue.offered(), current + queue.polled() + queue.deliveries().acked());
+                queue.offered(),
+                current
+                        + queue.polled()
+                        + queue.deliveries().acked()
+                        + queue.deliveries().deadDropped());
     }
 
     private void compareMembers(NodeStatus old, NodeStatus now) {

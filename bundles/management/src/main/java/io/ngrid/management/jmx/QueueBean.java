@@ -160,6 +160,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public long getDeadLettersDropped() {
+        return applied().deliveries().deadDropped();
+    }
+
+    @Override
     public long getRedelivered() {
         return applied().deliveries().redelivered();
     }

@@ -5,8 +5,11 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
 import io.ngrid.spi.admin.TopicSummary;
+import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.gateway.VirtualTopics;
 import io.ngrid.spi.settings.Escapes;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
@@ -38,6 +41,8 @@ final class ConventionFindings {
                     Pattern.compile("(?s).+::.+"),
                     "NGrid takes ADDRESS::QUEUE as an ordinary name. Consume the queue by its own name, or the topic through a shared durable subscription."));
 
+    private static final Pattern DEAD_LETTER_PATTERN = Pattern.compile(".*[.*]dlq\\**");
+
     private ConventionFindings() {}
 
     static List<Finding> of(NodeStatus status, Collection<NodeReport> reports, List<ConsumerReport> consumers) {
@@ -56,6 +61,23 @@ final class ConventionFindings {
                 .distinct()
                 .forEach(found::add);
         return found;
+    }
+
+    /** Other brokers configure a dead-letter queue like any other, so their users expect such a policy to work. */
+    static List<Finding> ofPolicies(String node, Policies policies) {
+        return policies.list().stream()
+                .map(Policy::pattern)
+                .filter(DEAD_LETTER_PATTERN.asMatchPredicate())
+                .map(pattern -> new Finding(
+                        Severity.WARNING,
+                        "policy-ignored",
+                        Subject.NODE,
+                        node,
+                        "On " + node + ", the policy for " + Printable.value(pattern)
+                                + " has no effect on dead-letter queues, which have no settings of their own.",
+                        "Remove that policy. To limit dead letters, set " + Settings.DEAD_LETTERS_MAX.key()
+                                + " for the queues that they come from, or in the policy of those queues."))
+                .toList();
     }
 
     private static Optional<Finding> differingPolicies(Collection<NodeReport> reports) {

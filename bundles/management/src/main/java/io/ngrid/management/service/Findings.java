@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,6 +74,10 @@ final class Findings {
         observe(status, consumers);
         List<NodeSummary> nodes = Summaries.nodes(status, reports);
         List<QueueSummary> queues = Summaries.queues(status, consumers);
+        Map<String, Long> deadDropped = status.queues().stream()
+                .filter(queue -> queue.deliveries().deadDropped() > 0)
+                .collect(Collectors.toMap(
+                        NodeStatus.QueueView::name, queue -> queue.deliveries().deadDropped()));
         List<Finding> found = new ArrayList<>();
         cluster(status, found);
         disruptions.elections().ifPresent(found::add);
@@ -103,7 +108,8 @@ final class Findings {
         stuckQueues(status, nodes, found);
         queues.stream()
                 .filter(queue -> queue.source().isEmpty())
-                .forEach(queue -> queue(queue, full.contains(queue.name()), found));
+                .forEach(queue ->
+                        queue(queue, full.contains(queue.name()), deadDropped.getOrDefault(queue.name(), 0L), found));
         found.sort(BY_URGENCY);
         return List.copyOf(found);
     }
@@ -210,7 +216,7 @@ final class Findings {
         }
     }
 
-    private static void queue(QueueSummary queue, boolean reportedFull, List<Finding> found) {
+    private static void queue(QueueSummary queue, boolean reportedFull, long deadDropped, List<Finding> found) {
         String topic = TopicSummary.displayName(queue.topic());
         if (queue.paused()) {
             found.add(warning(
@@ -223,7 +229,8 @@ final class Findings {
             found.add(warning(
                     "dead-letters",
                     queue,
-                    "has " + Units.count(queue.dead(), "dead letter") + ".",
+                    "has " + Units.count(queue.dead(), "dead letter")
+                            + (deadDropped == 0 ? "." : ", and has dropped " + deadDropped + " at dead.letters.max."),
                     "Read the reasons and fix the cause; then retry or delete them."));
         }
         long size = queue.size();

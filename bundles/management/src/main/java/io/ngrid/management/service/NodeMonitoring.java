@@ -9,6 +9,7 @@ import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.Sample;
 import io.ngrid.spi.admin.TopicSummary;
+import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.HealthCheck;
@@ -136,9 +137,12 @@ final class NodeMonitoring implements Monitoring {
     @Override
     public List<Finding> allFindings() {
         NodeStatus status = status();
-        return Stream.concat(
-                        findings.of(status, view.reports(), refusedFiles(), gateways(), clock.millis()).stream(),
-                        fileChecks.findings(status.node().value()).stream())
+        String node = status.node().value();
+        return Stream.of(
+                        findings.of(status, view.reports(), refusedFiles(), gateways(), clock.millis()),
+                        fileChecks.findings(node),
+                        ConventionFindings.ofPolicies(node, gateways.policies().orElse(Policies.NONE)))
+                .flatMap(List::stream)
                 .sorted(Findings.BY_URGENCY)
                 .toList();
     }

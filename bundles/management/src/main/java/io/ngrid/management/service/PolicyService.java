@@ -17,6 +17,7 @@ import io.ngrid.spi.gateway.VirtualTopics;
 import io.ngrid.spi.gateway.Wildcards;
 import io.ngrid.spi.selector.Publication;
 import io.ngrid.spi.settings.Escapes;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeStatus.QueueView;
 import io.ngrid.spi.view.NodeView;
@@ -91,7 +92,14 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
                 policy.pattern(),
                 differences(before, after),
                 expiring,
-                obstacle.isEmpty() ? effects(before, after, size, expiring) : obstacle,
+                obstacle.isEmpty()
+                        ? effects(
+                                before,
+                                after,
+                                size,
+                                expiring,
+                                queue.deliveries().dead())
+                        : obstacle,
                 !obstacle.isEmpty()));
     }
 
@@ -101,7 +109,7 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
         return SettingsText.differences(SettingsText.of(QUEUE, before), SettingsText.of(QUEUE, unmarked));
     }
 
-    private static String effects(QueueSettings before, QueueSettings after, long size, long expiring) {
+    private static String effects(QueueSettings before, QueueSettings after, long size, long expiring, long dead) {
         DeliverySettings next = after.deliveries();
         List<String> effects = new ArrayList<>();
         if (expiring > 0) {
@@ -114,6 +122,10 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
                 && size > 0
                 && (size == after.capacity() || next.capacityBytes() != null)) {
             effects.add("further offers can discard the oldest of its " + Units.count(size, "element"));
+        }
+        Long maxDead = Settings.DEAD_LETTERS_MAX.get(next);
+        if (maxDead != null && dead > maxDead) {
+            effects.add("discards " + Units.count(dead - maxDead, "dead letter"));
         }
         if (window(next).compareTo(window(before.deliveries())) < 0) {
             effects.add("forgets the older deduplication keys");

@@ -28,7 +28,7 @@ record QueueProgress(long idleSince, long completed, long redelivered, long bloc
         if (queue.paused() || lacksConsumer || queue.size() + deliveries.inFlight() + deliveries.delayed() == 0) {
             return null;
         }
-        long completed = queue.polled() + deliveries.acked() + deliveries.dead();
+        long completed = queue.polled() + deliveries.acked() + deliveries.dead() + deliveries.deadDropped();
         boolean idle = before != null
                 && before.completed == completed
                 && (queue.size() + deliveries.inFlight() > 0 || before.isRetrying(queue, consumers));

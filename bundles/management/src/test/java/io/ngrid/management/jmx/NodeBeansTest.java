@@ -410,6 +410,17 @@ class NodeBeansTest {
                         "io.ngrid.peer.up: node-2 at 127.0.0.1:7402",
                         "io.ngrid.member.joined: node-2 is a learner",
                         "io.ngrid.deadletter: 7 new in orders.dlq");
+
+        view.setQueue(
+                "orders.dlq",
+                "bytes",
+                7,
+                4,
+                new NodeStatus.DeliveryView("", 0, 0, 0, 0, 0, 2, 0, 0, "", 0, null, null, -1, 0, 2));
+        beans.refresh();
+        assertThat(received.take())
+                .as("also if they displace others")
+                .isEqualTo("io.ngrid.deadletter: 2 new in orders.dlq");
         beans.close();
         assertThat(received).isEmpty();
     }
