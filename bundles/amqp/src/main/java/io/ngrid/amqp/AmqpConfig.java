@@ -64,6 +64,7 @@ public final class AmqpConfig {
     private final Duration lease;
     private final Duration redeliveryDelay;
     private final Duration redeliveryDelayMax;
+    private final Duration redeliveryDelayFirst;
     private final boolean deduplicateByMessageId;
     private final boolean autoCreate;
     private final boolean strictAccess;
@@ -97,6 +98,7 @@ public final class AmqpConfig {
         lease = inRange("lease", builder.lease, Duration.ofSeconds(1), HOUR);
         redeliveryDelay = inRange("redelivery.delay", builder.redeliveryDelay, Duration.ZERO, DAY);
         redeliveryDelayMax = inRange("redelivery.delay.max", builder.redeliveryDelayMax, redeliveryDelay, DAY);
+        redeliveryDelayFirst = inRange("redelivery.delay.first", builder.redeliveryDelayFirst, Duration.ZERO, DAY);
         deduplicateByMessageId = builder.deduplicateByMessageId;
         autoCreate = builder.autoCreate;
         strictAccess = builder.strictAccess;
@@ -473,6 +475,16 @@ public final class AmqpConfig {
     }
 
     /**
+     * Returns the delay after the first failed delivery of a message.
+     *
+     * @return the value of {@code redelivery.delay.first}
+     * @since 1.9
+     */
+    public Duration redeliveryDelayFirst() {
+        return redeliveryDelayFirst;
+    }
+
+    /**
      * Returns whether a message without a deduplication property is deduplicated by its message ID.
      *
      * @return the value of {@code deduplicate.by.message.id}
@@ -524,6 +536,7 @@ public final class AmqpConfig {
         private Duration lease = Duration.ofSeconds(10);
         private Duration redeliveryDelay = Duration.ofMillis(100);
         private Duration redeliveryDelayMax = Duration.ofSeconds(30);
+        private Duration redeliveryDelayFirst = Duration.ZERO;
         private boolean deduplicateByMessageId;
         private boolean autoCreate = true;
         private boolean strictAccess;
@@ -891,6 +904,18 @@ public final class AmqpConfig {
          */
         public Builder redeliveryDelayMax(Duration value) {
             redeliveryDelayMax = Objects.requireNonNull(value);
+            return this;
+        }
+
+        /**
+         * Sets {@code redelivery.delay.first}.
+         *
+         * @param value see {@link AmqpConfig#redeliveryDelayFirst()}
+         * @return this builder
+         * @since 1.9
+         */
+        public Builder redeliveryDelayFirst(Duration value) {
+            redeliveryDelayFirst = Objects.requireNonNull(value);
             return this;
         }
 

@@ -68,6 +68,7 @@ final class AmqpSettings {
         set("lease", Value.DURATION, config::lease);
         set("redelivery.delay", Value.DURATION, config::redeliveryDelay);
         set("redelivery.delay.max", Value.DURATION, config::redeliveryDelayMax);
+        set("redelivery.delay.first", Value.DURATION, config::redeliveryDelayFirst);
         set("login.check.interval", Value.DURATION, config::loginCheckInterval);
         set("deduplicate.by.message.id", Value.FLAG, config::deduplicateByMessageId);
         set("auto.create", Value.FLAG, config::autoCreate);

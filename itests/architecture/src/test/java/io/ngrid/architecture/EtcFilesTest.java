@@ -224,6 +224,10 @@ class EtcFilesTest {
             if (settings instanceof NGridConfig config && config.options().containsKey(key)) {
                 return config.options().get(key);
             }
+            if (settings instanceof QueueSettings queue
+                    && queue.deliveries().options().containsKey(key)) {
+                return queue.deliveries().options().get(key);
+            }
             Object owner = key.startsWith("tls.") ? ((NGridConfig) settings).tls() : settings;
             String name = camelCase(key.replaceFirst("^tls\\.", ""));
             return String.valueOf(component(

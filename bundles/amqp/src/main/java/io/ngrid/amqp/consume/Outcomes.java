@@ -6,6 +6,7 @@ import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.transaction.Work;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.spi.Backoff;
+import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -162,11 +163,13 @@ final class Outcomes {
 
     /** A rollback that costs no attempt has a delay too, because nothing else limits its rate. */
     private Duration rollbackDelay() {
-        int attempt = rolledBack.stream()
+        Duration longest = rolledBack.stream()
                 .mapToInt(each -> each.counted() ? each.lease().delivery.attempt() : 2)
-                .max()
-                .orElse(0);
-        return end == End.LOST ? Duration.ZERO : backoff(attempt);
+                .distinct()
+                .mapToObj(this::backoff)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+        return end == End.LOST ? Duration.ZERO : longest;
     }
 
     private CompletableFuture<?> returnRolledBack(Duration delay) {
@@ -217,12 +220,13 @@ final class Outcomes {
         return lease.isSuspect() && inHandling ? settler.fail(lease, Duration.ZERO, LOST) : settler.lose(lease, LOST);
     }
 
-    /** The first failure has no delay, so that a message keeps its place when its session is closed or rolled back once. */
+    /** By default the first failure has no delay, so that a message keeps its place when its session is closed or rolled back once. */
     private Duration backoff(int attempt) {
-        if (attempt <= 1) {
-            return Duration.ZERO;
-        }
         DeliverySettings queue = feed.deliveries();
+        if (attempt <= 1) {
+            return Objects.requireNonNullElse(
+                    Settings.REDELIVERY_DELAY_FIRST.get(queue), client.config().redeliveryDelayFirst());
+        }
         Duration first = Objects.requireNonNullElse(
                 queue.redeliveryDelay(), client.config().redeliveryDelay());
         Duration max = Objects.requireNonNullElse(
