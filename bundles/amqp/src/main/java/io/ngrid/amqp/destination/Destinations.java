@@ -219,6 +219,10 @@ public final class Destinations {
                             link,
                             attach,
                             remote.isDynamic() ? local.setAddress(opened.feed().address()) : local);
+                    if (opened.feed().holdsDeadLetters()
+                            || Names.isTemporary(opened.feed().name())) {
+                        link.setProperties(Map.of(Termini.NO_DEAD_LETTERS, true));
+                    }
                     return opened.feed();
                 });
     }

@@ -12,6 +12,9 @@ final class Termini {
     static final Symbol GLOBAL = Symbol.valueOf("global");
     static final Symbol COPY = Symbol.valueOf("copy");
 
+    /** The property of a link on which a rejection makes no dead letter. */
+    static final Symbol NO_DEAD_LETTERS = Symbol.valueOf("ngrid-no-dead-letters");
+
     private static final Symbol QUEUE = Symbol.valueOf("queue");
     private static final Symbol TEMPORARY_QUEUE = Symbol.valueOf("temporary-queue");
     private static final Symbol TEMPORARY_TOPIC = Symbol.valueOf("temporary-topic");

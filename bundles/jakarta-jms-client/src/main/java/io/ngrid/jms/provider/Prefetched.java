@@ -1,10 +1,14 @@
 package io.ngrid.jms.provider;
 
 import jakarta.jms.JMSException;
+import java.util.Map;
+import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsObjectMessage;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.apache.qpid.jms.policy.JmsDefaultRedeliveryPolicy;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.engine.Delivery;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Prefetched extends JmsInboundMessageDispatch {
     private static final Logger LOG = LoggerFactory.getLogger(Prefetched.class);
+    private static final Symbol NO_DEAD_LETTERS = Symbol.valueOf("ngrid-no-dead-letters");
 
     /** Why the consumer has skipped a message. */
     enum Skip {
@@ -71,10 +76,10 @@ final class Prefetched extends JmsInboundMessageDispatch {
         return skip == null ? super.getRedeliveryCount() : Integer.MAX_VALUE;
     }
 
-    /** Frameworks acknowledge a message whose body they cannot read. A reader of dead letters gets it, because it has nowhere else to go. */
+    /** Frameworks acknowledge a message whose body they cannot read, so it becomes a dead letter where that is possible. */
     private boolean isUnreadable() {
         String address = getConsumerInfo().getDestination().getAddress();
-        if (!(getMessage() instanceof JmsObjectMessage message) || address.endsWith(".dlq")) {
+        if (!(getMessage() instanceof JmsObjectMessage message) || !canBecomeDeadLetter()) {
             return false;
         }
         try {
@@ -91,6 +96,20 @@ final class Prefetched extends JmsInboundMessageDispatch {
             }
             return forbidden;
         }
+    }
+
+    private boolean canBecomeDeadLetter() {
+        Map<Symbol, Object> link =
+                ((Delivery) original.getProviderHint()).getLink().getRemoteProperties();
+        if (link != null && link.containsKey(NO_DEAD_LETTERS)) {
+            return false;
+        }
+        // Servers up to 1.6.0 do not send that property.
+        JmsDestination source = getConsumerInfo().getDestination();
+        return source.isTopic()
+                ? getConsumerInfo().isDurable()
+                : !source.getAddress().startsWith("temporary:")
+                        && !source.getAddress().endsWith(".dlq");
     }
 
     // The superclass compares sequence numbers, which start again after a failover.
