@@ -3,7 +3,6 @@ package io.ngrid.amqp.consume;
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.message.Message;
-import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueElement;
@@ -98,7 +97,7 @@ final class BrowsingReader implements Reader {
         List<Batch.Item> items = new ArrayList<>();
         for (QueueElement<byte[]> element : elements) {
             if (markSeen(element.sequence())) {
-                Message message = Messages.fromElement(feed.name(), feed.codec(), feed.holdsDeadLetters(), element);
+                Message message = feed.message(element);
                 if (!message.isExpired() && feed.selector().matches(message)) {
                     items.add(new Batch.Item(Batch.Fate.SEND, message, null));
                 }

@@ -4,7 +4,6 @@ import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.destination.Lag;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.message.Message;
-import io.ngrid.amqp.message.Messages;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
@@ -184,7 +183,7 @@ final class LeasingReader implements Reader {
         } else if (feed.selector().isAll() || feed.discardsUnmatched()) {
             return false;
         }
-        Message message = Messages.fromElement(feed.name(), feed.codec(), feed.holdsDeadLetters(), element);
+        Message message = feed.message(element);
         boolean matches = feed.selector().matches(message);
         if (!matches) {
             scan.skip(element.sequence(), Selector.label(message));
@@ -193,14 +192,20 @@ final class LeasingReader implements Reader {
     }
 
     private CompletableFuture<Batch> batch(List<Delivery<byte[]>> deliveries) {
+        return feed.messages(deliveries)
+                .exceptionallyCompose(failure -> release(deliveries, failure))
+                .thenApply(messages -> judged(deliveries, messages));
+    }
+
+    private Batch judged(List<Delivery<byte[]>> deliveries, List<Message> messages) {
         List<Batch.Item> items = new ArrayList<>(deliveries.size());
         for (Delivery<byte[]> delivery : deliveries) {
-            Message message = Messages.fromElement(feed.name(), feed.codec(), feed.holdsDeadLetters(), delivery);
+            Message message = messages.get(items.size());
             Batch.Fate fate = fate(delivery, message);
             Message sent = lag != null && fate == Batch.Fate.SEND ? lag.report(delivery.sequence(), message) : message;
             items.add(new Batch.Item(fate, sent, delivery));
         }
-        return CompletableFuture.completedFuture(new Batch(items, items.isEmpty()));
+        return new Batch(items, items.isEmpty());
     }
 
     private Batch.Fate fate(Delivery<byte[]> delivery, Message message) {
@@ -224,10 +229,15 @@ final class LeasingReader implements Reader {
             List<Delivery<byte[]>> all = batch.items().stream()
                     .map(item -> Objects.requireNonNull(item.delivery()))
                     .toList();
-            return grid.call(all.size(), node -> feed.queue(node).releaseAllAsync(all))
-                    .handle((stale, ignored) -> {
-                        throw new CompletionException(Grid.cause(failure));
-                    });
+            return release(all, failure);
         });
+    }
+
+    /** Returns elements that cannot be delivered, and then fails with the cause. */
+    private <T> CompletableFuture<T> release(List<Delivery<byte[]>> all, Throwable failure) {
+        return grid.call(all.size(), node -> feed.queue(node).releaseAllAsync(all))
+                .handle((stale, ignored) -> {
+                    throw new CompletionException(Grid.cause(failure));
+                });
     }
 }

@@ -1,10 +1,14 @@
 package io.ngrid.amqp.destination;
 
+import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueElement;
 import io.ngrid.spi.gateway.GatewayNode;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,12 @@ public interface Feed {
 
     /** Returns whether the queue is the dead-letter queue of another. */
     boolean holdsDeadLetters();
+
+    /** Converts a listed element to the message that its next delivery would be. */
+    Message message(QueueElement<byte[]> element);
+
+    /** Converts leased elements, in their order. The future is complete unless they are dead letters, whose reasons the cluster has. */
+    CompletableFuture<List<Message>> messages(List<Delivery<byte[]>> deliveries);
 
     /** Returns null unless this is a non-durable subscription of the link. */
     @Nullable

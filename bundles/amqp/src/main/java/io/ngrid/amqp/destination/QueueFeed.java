@@ -2,15 +2,22 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.message.Messages;
 import io.ngrid.amqp.selector.Selector;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
+import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.gateway.GatewayNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -30,12 +37,18 @@ final class QueueFeed implements Feed {
         BROWSING
     }
 
+    /** A page also has the dead letters between the leased ones, which a selector may have passed over. */
+    private static final int MAX_REASONS = 64;
+
     private final Grid grid;
     private final String address;
 
     private final Selector selector;
     private final Mode mode;
-    private final boolean holdsDeadLetters;
+
+    /** The queue whose dead letters it holds, if any. */
+    private final @Nullable String origin;
+
     private final Consumer<Refusal> onLapse;
     private final @Nullable Lag lag;
     private volatile QueueSettings settings;
@@ -60,7 +73,7 @@ final class QueueFeed implements Feed {
         this.selector = selector;
         this.mode = mode;
         this.lag = lag;
-        this.holdsDeadLetters = node.origin(settings.name()).isPresent();
+        this.origin = node.origin(settings.name()).map(QueueSettings::name).orElse(null);
         this.onLapse = onLapse;
     }
 
@@ -129,7 +142,49 @@ final class QueueFeed implements Feed {
 
     @Override
     public boolean holdsDeadLetters() {
-        return holdsDeadLetters;
+        return origin != null;
+    }
+
+    @Override
+    public Message message(QueueElement<byte[]> element) {
+        Message message = Messages.fromElement(name(), codec(), holdsDeadLetters(), element);
+        return origin == null
+                ? message
+                : message.asDeadLetter(origin, element.reason().orElse(""));
+    }
+
+    @Override
+    public CompletableFuture<List<Message>> messages(List<Delivery<byte[]>> deliveries) {
+        String source = origin;
+        if (source == null || deliveries.isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    deliveries.stream().map(this::convert).toList());
+        }
+        return grid.idempotent(node -> reasons(node, deliveries))
+                .thenApplyAsync(
+                        reasons -> deliveries.stream()
+                                .map(each ->
+                                        convert(each).asDeadLetter(source, reasons.getOrDefault(each.sequence(), "")))
+                                .toList(),
+                        grid.converters());
+    }
+
+    private Message convert(Delivery<byte[]> delivery) {
+        return Messages.fromElement(name(), codec(), holdsDeadLetters(), delivery);
+    }
+
+    /** Reads reasons by sequence. One is missing if an operator has removed its dead letter meanwhile. Blocks. */
+    private Map<Long, String> reasons(GatewayNode node, List<Delivery<byte[]>> deliveries) {
+        Map<Long, String> reasons = new HashMap<>();
+        for (int i = 0; i < deliveries.size(); i++) {
+            long sequence = deliveries.get(i).sequence();
+            if (!reasons.containsKey(sequence)) {
+                queue(node)
+                        .deadLetters(sequence, Math.min(MAX_REASONS, deliveries.size() - i))
+                        .forEach(letter -> reasons.put(letter.sequence(), letter.reason()));
+            }
+        }
+        return reasons;
     }
 
     @Override

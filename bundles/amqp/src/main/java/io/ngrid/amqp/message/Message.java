@@ -122,6 +122,13 @@ public final class Message implements Selectable {
         return new Message(sections.withProperty(Messages.MISSED, Encoded.signedLong(count)), origin, untyped, expired);
     }
 
+    /** Returns this message with the properties of a dead letter of the queue with the given name. */
+    public Message asDeadLetter(String queue, String reason) {
+        Sections marked = sections.withProperty(Messages.DEAD_ORIGIN, Encoded.string(Addresses.toAddress(queue)))
+                .withProperty(Messages.DEAD_REASON, Encoded.string(reason));
+        return new Message(marked, origin, untyped, expired);
+    }
+
     /** The {@linkplain Digests#of digest} of the origin with which the message was stored, if any. */
     public @Nullable UUID origin() {
         return origin;

@@ -27,6 +27,12 @@ public final class Messages {
     /** The number of messages that a non-durable subscriber has missed before this one. */
     public static final String MISSED = "NGRID_MISSED";
 
+    /** Why a message has become a dead letter. */
+    static final String DEAD_REASON = "NGRID_DEAD_REASON";
+
+    /** The address of the queue in which a message has become a dead letter. */
+    static final String DEAD_ORIGIN = "NGRID_DEAD_ORIGIN";
+
     /** What to offer or publish. */
     @SuppressWarnings("ArrayRecordComponent") // It only carries a result, and is never compared.
     public record Element(byte[] payload, OfferOptions options) {}
