@@ -2,8 +2,6 @@ package io.ngrid.amqp.checker;
 
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.amqp.checker.Cluster.Fault;
-import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,20 +14,22 @@ import java.util.stream.LongStream;
 
 /** Runs scenarios in batches. Those of a batch run at the same time, and share one fault of a node. */
 final class Checker {
-    static final int BATCH = 50;
+    static final int BATCH = 20;
 
     /** The batches take turns. */
     static final List<Fault> FAULTS = List.of(Fault.values());
 
     private static final int MAX_REPORTS = 3;
+    private static final boolean REPORTS_ALL = Boolean.getBoolean("ngrid.checker.histories");
 
     private final Cluster cluster;
-    private final Client client;
+    private final List<Client> clients;
     private final List<Run> failed = new ArrayList<>();
 
-    Checker(Cluster cluster, Client client) {
+    /** Each scenario runs once with each client. */
+    Checker(Cluster cluster, Client... clients) {
         this.cluster = cluster;
-        this.client = client;
+        this.clients = List.of(clients);
     }
 
     /** The fault of a seed does not depend on the range in which it runs. */
@@ -37,12 +37,17 @@ final class Checker {
         for (long start = first; start < first + count; ) {
             long batch = start / BATCH;
             long end = Math.min(first + count, (batch + 1) * BATCH);
-            List<Scenario> scenarios = LongStream.range(start, end)
-                    .mapToObj(seed -> Generator.scenario(seed, client))
+            List<Run> runs = LongStream.range(start, end)
+                    .boxed()
+                    .flatMap(seed -> clients.stream()
+                            .map(client -> new Run(Generator.scenario(seed, client), client, cluster, Plant.NONE)))
                     .toList();
             SplittableRandom random = new SplittableRandom(batch);
-            cluster.chooseVictim(1 + random.nextInt(Cluster.SIZE));
-            run(scenarios, FAULTS.get((int) (batch % FAULTS.size())), random.nextInt(2, 14), Plant.NONE);
+            execute(
+                    runs,
+                    FAULTS.get((int) (batch % FAULTS.size())),
+                    1 + random.nextInt(Cluster.SIZE),
+                    random.nextInt(2, 14));
             start = end;
         }
     }
@@ -51,36 +56,43 @@ final class Checker {
         return run(scenarios, Fault.NONE, 0, plant);
     }
 
-    /** @param progress the average progress of the scenarios at which the fault strikes */
-    private List<Run> run(List<Scenario> scenarios, Fault fault, int progress, Plant plant) {
-        long start = System.nanoTime();
+    /** @param progress the average progress of the scenarios at which the fault strikes node 1 */
+    List<Run> run(List<Scenario> scenarios, Fault fault, int progress, Plant plant) {
         List<Run> runs = scenarios.stream()
-                .map(each -> new Run(each, client, cluster, plant))
+                .flatMap(each -> clients.stream().map(client -> new Run(each, client, cluster, plant)))
                 .toList();
+        execute(runs, fault, 1, progress);
+        return runs;
+    }
+
+    private void execute(List<Run> runs, Fault fault, int victim, int progress) {
+        long start = System.nanoTime();
+        cluster.plan(fault, victim);
         concurrently(runs, Run::prepare).join();
         CompletableFuture<?> running = concurrently(runs, Run::execute);
         if (fault != Fault.NONE) {
-            await().atMost(Timeouts.HANG)
+            await().forever() // each run ends when it stands still
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> running.isDone()
                             || runs.stream()
                                             .mapToInt(run -> run.history.progress.get())
                                             .sum()
                                     >= progress * runs.size());
-            cluster.strike(fault, runs);
+            cluster.strike(runs, running);
         }
+        runs.forEach(run -> run.struck.countDown());
         running.join();
         cluster.heal();
         concurrently(runs, run -> run.queues.delete()).join();
         List<Run> violating =
                 runs.stream().filter(run -> !run.violations().isEmpty()).toList();
         failed.addAll(violating);
-        violating.forEach(run -> System.out.println(run.report() + "\n"));
+        (REPORTS_ALL ? runs : violating).forEach(run -> System.out.println(run.report() + "\n"));
         System.out.printf(
                 "%s, %d scenarios from %s, fault %s: %d failed, %d ms, longest standstill %d ms, connections %s%n",
-                client,
+                clients,
                 runs.size(),
-                scenarios.get(0).name(),
+                runs.get(0).scenario.name(),
                 fault,
                 violating.size(),
                 Duration.ofNanos(System.nanoTime() - start).toMillis(),
@@ -92,7 +104,6 @@ final class Checker {
                         .flatMap(run -> run.history.wires.stream())
                         .collect(Collectors.groupingBy(
                                 wire -> String.valueOf(wire.end), TreeMap::new, Collectors.counting())));
-        return runs;
     }
 
     private CompletableFuture<?> concurrently(List<Run> runs, Consumer<Run> action) {

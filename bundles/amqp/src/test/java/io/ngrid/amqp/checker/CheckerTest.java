@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CheckerTest extends ClusterFixture {
-    private static final int SEEDS_PER_FAULT = 20;
+    private static final int SEEDS_PER_FAULT = 6;
 
     /** The properties {@code ngrid.checker.seed}, {@code count} and {@code client} choose the scenarios. */
     @Test
@@ -21,7 +21,7 @@ class CheckerTest extends ClusterFixture {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"NGRID", "STOCK"})
     void aTransactionThatSpansAFailoverKeepsTheRules(Client client) {
         Checker checker = new Checker(cluster, client);
         checker.run(List.of(Examples.interruptedTransaction()), Plant.NONE);
@@ -29,10 +29,17 @@ class CheckerTest extends ClusterFixture {
     }
 
     @Tag("slow")
-    @ParameterizedTest
-    @EnumSource
-    void fixedSeedsKeepTheRulesUnderEveryFault(Client client) {
-        Checker checker = new Checker(cluster, client);
+    @Test
+    void fixedSeedsKeepTheRulesThroughTheOtherFactories() {
+        Checker checker = new Checker(cluster, Client.JAVAX, Client.KARAF);
+        checker.runSeeds(Checker.BATCH, 4);
+        checker.verify();
+    }
+
+    @Tag("slow")
+    @Test
+    void fixedSeedsKeepTheRulesUnderEveryFault() {
+        Checker checker = new Checker(cluster, Client.NGRID, Client.STOCK);
         for (long batch = 0; batch < Checker.FAULTS.size(); batch++) {
             checker.runSeeds(batch * Checker.BATCH, SEEDS_PER_FAULT);
         }

@@ -5,13 +5,21 @@ import static io.ngrid.amqp.AmqpCluster.USER;
 
 import io.ngrid.jms.client.NGridConnectionFactory;
 import jakarta.jms.ConnectionFactory;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
 /** The JMS clients, and how each may depart from the rules. */
 enum Client {
     NGRID,
-    STOCK;
+    STOCK,
+    /** The client library for {@code javax.jms}. */
+    JAVAX,
+    /** The pooled factory of the bundle for Karaf. */
+    KARAF;
 
     enum Difference {
         /** A send that a failover repeats may be stored twice. */
@@ -31,16 +39,33 @@ enum Client {
         /** After a cut during a recovery, a request times out. That can leave consumers stopped, so the application must restart. */
         HUNG_RECOVERY,
         /** A consumer that does not acknowledge gets more and more of a backlog, which a consumer that starts later cannot take over. */
-        GROWING_PREFETCH
+        GROWING_PREFETCH,
+        /** An interrupt, an {@code Error} or a close from another thread can lose messages, which no server can prevent. */
+        FRAGILE_CALLS,
+        /** It connects only to the server of its own process, so it expects no silence, and soon gives up a new connection. */
+        LOCAL_SERVER
     }
 
     /** Without these, Qpid JMS waits forever after a cut during a recovery, and for a minute at a frozen node or a cut close. */
-    private static final String STOCK_OPTIONS = "&failover.maxReconnectDelay=500&jms.requestTimeout=10000"
-            + "&jms.connectTimeout=5000&jms.closeTimeout=5000&failover.nested.amqp.idleTimeout=8000";
+    private static final Map<String, String> STOCK_OPTIONS = Map.of(
+            "failover.maxReconnectDelay", "500",
+            "jms.requestTimeout", "10000",
+            "jms.connectTimeout", "5000",
+            "jms.closeTimeout", "5000",
+            "amqp.idleTimeout", "8000");
 
-    /** NGrid's factory has none of the differences, and the stock client has all. The argument names the one that a check relies on. */
+    /** The rounds are so fast that a new connection needs more of them to outlast an outage. */
+    private static final Map<String, String> SHORT_TIMEOUTS = Map.of(
+            "amqp.idleTimeout", "1000",
+            "transport.connectTimeout", "500",
+            "jms.connectTimeout", "2000",
+            "jms.closeTimeout", "2000",
+            "failover.maxReconnectDelay", "20",
+            "failover.startupMaxReconnectAttempts", "1000");
+
+    /** The client libraries have none of the differences. The argument names the one that a check relies on. */
     boolean has(Difference difference) {
-        return this == STOCK;
+        return this == (difference == Difference.LOCAL_SERVER ? KARAF : STOCK);
     }
 
     /** The time that its timeouts of a request and a close can add to a standstill. */
@@ -48,10 +73,33 @@ enum Client {
         return Duration.ofSeconds(has(Difference.HUNG_RECOVERY) ? 15 : 0);
     }
 
-    ConnectionFactory factory(String addresses, int prefetch) {
-        String options = "?jms.prefetchPolicy.all=" + prefetch;
-        return this == NGRID
-                ? new NGridConnectionFactory(addresses + options, USER, PASSWORD)
-                : new JmsConnectionFactory(USER, PASSWORD, "failover:(" + addresses + ")" + options + STOCK_OPTIONS);
+    /** The caller must close a factory that is {@link AutoCloseable}. */
+    ConnectionFactory factory(String addresses, Scenario scenario) {
+        Map<String, String> options = options(scenario);
+        String query = options.entrySet().stream().map(Object::toString).collect(Collectors.joining("&", "?", ""));
+        return switch (this) {
+            case NGRID -> new NGridConnectionFactory(addresses + query, USER, PASSWORD);
+            case STOCK ->
+                new JmsConnectionFactory(
+                        USER,
+                        PASSWORD,
+                        "failover:(" + addresses + ")"
+                                + query.replaceAll("amqp\\.|transport\\.", "failover.nested.$0"));
+            case JAVAX -> JavaxBridge.factory(addresses + query, USER, PASSWORD);
+            case KARAF ->
+                BundleHost.factory(
+                        URI.create(addresses.split(",", 2)[0].replace("//", "//" + USER + ":" + PASSWORD + "@")),
+                        options);
+        };
+    }
+
+    private Map<String, String> options(Scenario scenario) {
+        Map<String, String> options = new TreeMap<>();
+        options.put(
+                "jms.prefetchPolicy.all", String.valueOf(scenario.consuming().prefetch()));
+        options.put("jms.deserializationPolicy.allowList", UnreadableBody.class.getPackageName());
+        options.putAll(this == STOCK ? STOCK_OPTIONS : Map.of());
+        options.putAll(scenario.mishaps().shortTimeouts() ? SHORT_TIMEOUTS : Map.of());
+        return options;
     }
 }

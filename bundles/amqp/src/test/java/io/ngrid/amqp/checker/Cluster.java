@@ -2,10 +2,11 @@ package io.ngrid.amqp.checker;
 
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.amqp.AmqpCluster;
-import io.ngrid.api.Durability;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,13 +14,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** The nodes that all scenarios share, and their faults. One node at a time is faulty. */
+/** The nodes that all scenarios share, and their faults. */
 final class Cluster implements AutoCloseable {
     static final int SIZE = 3;
+    static final int PAUSES = 5;
     static final Duration REDELIVERY_DELAY = Duration.ofMillis(40);
 
     /** It also limits the wait of a commit for a full queue. */
@@ -28,25 +31,17 @@ final class Cluster implements AutoCloseable {
     /** After this time, a frozen node refuses new connections, so that a connection per message does not wait for each message. */
     private static final Duration FREEZE = Duration.ofSeconds(10);
 
-    /** The server's default. It decides how often a client looks at its own idle timeout. */
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(1200);
+    private static final Duration BETWEEN_PAUSES = Duration.ofMillis(400);
+
+    private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(7);
 
     private static final Duration TICK = Duration.ofMillis(100);
 
-    enum Fault {
-        NONE,
-        RESTART_SERVER,
-        /** The server keeps its connections. */
-        RESTART_NODE,
-        /** The server and then the node stop in an orderly way. */
-        STOP,
-        /** The connections end, and the server cannot return their messages. */
-        KILL,
-        /** Like a kill, but the connections stay open. */
-        FREEZE
-    }
+    final BlackHole blackHole = new BlackHole();
 
-    private final AmqpCluster nodes;
+    private final List<Host> hosts;
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "checker");
         thread.setDaemon(true);
@@ -55,17 +50,16 @@ final class Cluster implements AutoCloseable {
 
     private final AtomicLong ticks = new AtomicLong();
     private volatile int victim = 1;
+    private volatile Fault planned = Fault.NONE;
     private volatile Fault fault = Fault.NONE;
     private volatile long faultNanos;
 
     Cluster(Path directory) {
-        nodes = AmqpCluster.start(
-                directory,
-                SIZE,
-                server -> server.idleTimeout(IDLE_TIMEOUT)
-                        .redeliveryDelay(REDELIVERY_DELAY)
-                        .transactionTimeout(TRANSACTION_TIMEOUT),
-                node -> node.durability(Durability.OS).electionTimeout(Duration.ofSeconds(3)));
+        TestCluster layout = new TestCluster(directory, SIZE, NGridNodes::start);
+        hosts = IntStream.rangeClosed(1, SIZE)
+                .mapToObj(node -> new Host(layout.builder(node)))
+                .toList();
+        awaitReady();
         threads.execute(this::tick);
     }
 
@@ -94,9 +88,23 @@ final class Cluster implements AutoCloseable {
         return CompletableFuture.runAsync(task, threads);
     }
 
-    /** Names the node of the next fault. Call this while no scenario runs. */
-    void chooseVictim(int node) {
-        victim = node;
+    /** Measures the length of a fault. */
+    static CompletableFuture<?> after(Duration time) {
+        return new CompletableFuture<>().completeOnTimeout(time, time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Prepares the next fault. Call this while no scenario runs. */
+    void plan(Fault next, int nextVictim) {
+        planned = next;
+        victim = nextVictim;
+        for (int node = 1; node <= SIZE; node++) {
+            host(node).use(next.timing(node == victim));
+            awaitReady();
+        }
+    }
+
+    private Host host(int node) {
+        return hosts.get(node - 1);
     }
 
     /** Returns the number of a node that the next fault spares. */
@@ -105,15 +113,24 @@ final class Cluster implements AutoCloseable {
     }
 
     NGridNode soundNode() {
-        return nodes.node(sound());
+        return host(sound()).node();
     }
 
     int port(int node) {
-        return nodes.port(node);
+        return host(node).port;
     }
 
     boolean isFaulty(int node) {
-        return node == victim && fault != Fault.NONE;
+        return fault.mayEndConnections(node == victim);
+    }
+
+    boolean isAway(int node) {
+        return node == victim && fault.isLasting();
+    }
+
+    /** Whether the leases of a node can end although their connections live. */
+    boolean mayLoseLeases(int node) {
+        return planned.pauses(node == victim);
     }
 
     boolean isFrozen(int node) {
@@ -121,41 +138,60 @@ final class Cluster implements AutoCloseable {
     }
 
     /** A node that is not restarted at once stays away until {@link #heal}. */
-    void strike(Fault kind, List<Run> runs) {
+    void strike(List<Run> runs, CompletableFuture<?> running) {
         faultNanos = System.nanoTime();
-        fault = kind;
-        if (kind == Fault.KILL || kind == Fault.FREEZE) {
-            nodes.server(victim).unbind(nodes.node(victim));
+        fault = planned;
+        if (fault == Fault.KILL || fault == Fault.FREEZE) {
+            host(victim).unbind();
         }
-        runs.forEach(run -> run.strike(victim, kind));
-        switch (kind) {
+        runs.forEach(run -> run.strike(victim, fault));
+        switch (fault) {
             case NONE -> {}
-            case RESTART_SERVER -> nodes.restartServer(victim);
-            case RESTART_NODE -> {
-                nodes.stopNode(victim);
-                nodes.startNode(victim);
-            }
-            case STOP, KILL, FREEZE -> {
-                nodes.server(victim).close();
-                nodes.node(victim).close();
+            case RESTART_SERVER -> host(victim).restartServer();
+            case RESTART_NODE -> host(victim).restartNode();
+            case STOP, KILL, FREEZE -> host(victim).stop();
+            case SLOW_DISKS -> hosts.forEach(host -> host.disk.isSlow = true);
+            case PAUSE -> pause(PAUSE, runs);
+            case LOST_QUORUM -> pause(WITHOUT_QUORUM, runs);
+            case REPEATED_PAUSES -> {
+                for (int count = 0; count < PAUSES && !running.isDone(); count++) {
+                    pause(SHORT_PAUSE, runs);
+                    after(BETWEEN_PAUSES).join();
+                }
             }
         }
     }
 
+    private void pause(Duration length, List<Run> runs) {
+        CompletableFuture<?> end = after(length);
+        IntStream.rangeClosed(1, SIZE)
+                .filter(node -> fault.pauses(node == victim))
+                .forEach(node -> host(node).pauseUntil(end));
+        end.join();
+        runs.forEach(run -> run.history.log("checker", "ends a pause of " + length.toMillis() + " ms"));
+    }
+
     void heal() {
-        if (fault == Fault.STOP || fault == Fault.KILL || fault == Fault.FREEZE) {
-            nodes.restartBoth(victim);
+        hosts.forEach(host -> host.disk.isSlow = false);
+        if (fault.isLasting()) {
+            host(victim).restart();
         }
         fault = Fault.NONE;
+        awaitReady();
+    }
+
+    private void awaitReady() {
         await().atMost(Timeouts.HANG)
                 .pollDelay(Duration.ZERO)
-                .until(() -> IntStream.rangeClosed(1, SIZE)
-                        .allMatch(node -> nodes.node(node).canServe()));
+                .until(() -> hosts.stream()
+                        .map(Host::node)
+                        .allMatch(node -> node.canServe() && node.featureLevel() == FeatureLevel.LATEST));
     }
 
     @Override
     public void close() {
         threads.shutdownNow();
-        nodes.close();
+        hosts.forEach(Host::stop);
+        blackHole.close();
     }
 }

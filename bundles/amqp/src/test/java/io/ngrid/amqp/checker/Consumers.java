@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 
-/** Consumes in the style of a scenario until its process ends. It never replaces a session or consumer because of an exception. */
+/** Consumes in the style of a scenario until its process ends. It replaces an object only if another thread has closed it. */
 final class Consumers {
     private static final long RECEIVE_MILLIS = 400;
 
@@ -35,7 +37,7 @@ final class Consumers {
 
     void run() {
         switch (consuming.style()) {
-            case LISTENER, RECEIVE, CONSUMER_PER_MESSAGE -> repeat(this::shareConnection);
+            case LISTENER, RECEIVE, CONSUMER_PER_MESSAGE -> repeat(this::shareConnection, () -> false);
             case CONNECTION_PER_MESSAGE -> connectPerMessage(program.factory);
             case POOLED -> {
                 JmsPoolConnectionFactory pool = new JmsPoolConnectionFactory();
@@ -51,26 +53,59 @@ final class Consumers {
             run.queues.identify(connection);
             List<Step> steps = new ArrayList<>();
             for (int number = 1; number <= consuming.sessions(); number++) {
-                steps.add(open(connection, program.name + "." + number));
+                steps.add(new Worker(connection, program.name + "." + number));
             }
             connection.start();
             run.consumersStarted.countDown();
-            repeatConcurrently(steps);
+            repeatConcurrently(steps, () -> Watched.isClosed(connection));
         }
     }
 
-    /** Returns what the thread of a new session repeats. */
-    private Step open(Connection connection, String name) throws JMSException {
-        Session session = connection.createSession(consuming.mode().jms);
-        Handler handler = new Handler(name, program, session);
-        if (consuming.style() == Style.LISTENER) {
-            run.queues.consumer(session).setMessageListener(handler::onMessage);
-            return this::awaitEnd;
-        } else if (consuming.style() == Style.RECEIVE) {
-            MessageConsumer consumer = run.queues.consumer(session);
-            return () -> receive(consumer, handler);
+    /** A session on a shared connection, and the step that its thread repeats. */
+    private final class Worker implements Step {
+        private final Connection connection;
+        private final String name;
+        private Session session;
+        private Handler handler;
+        private @Nullable MessageConsumer consumer;
+
+        Worker(Connection connection, String name) throws JMSException {
+            this.connection = connection;
+            this.name = name;
+            openSession();
         }
-        return () -> receiveOnce(session, handler);
+
+        private void openSession() throws JMSException {
+            session = connection.createSession(consuming.mode().jms);
+            handler = new Handler(name, program, session);
+            openConsumer();
+        }
+
+        private void openConsumer() throws JMSException {
+            if (consuming.style() != Style.CONSUMER_PER_MESSAGE) {
+                consumer = run.queues.consumer(session);
+            }
+            if (consuming.style() == Style.LISTENER) {
+                consumer.setMessageListener(handler::onMessage);
+            }
+        }
+
+        @Override
+        public void run() throws JMSException {
+            boolean hasLostConsumer = consumer != null && Watched.isClosed(consumer);
+            if (Watched.isClosed(session)) {
+                openSession();
+            } else if (hasLostConsumer) {
+                handler.acknowledge();
+                openConsumer();
+            } else if (consumer == null) {
+                receiveOnce(session, handler);
+            } else if (consuming.style() == Style.LISTENER) {
+                awaitEnd();
+            } else {
+                receive(consumer, handler);
+            }
+        }
     }
 
     private void connectPerMessage(ConnectionFactory factory) {
@@ -88,7 +123,7 @@ final class Consumers {
             });
         }
         run.consumersStarted.countDown();
-        repeatConcurrently(steps);
+        repeatConcurrently(steps, () -> false);
     }
 
     private void receiveOnce(Session session, Handler handler) throws JMSException {
@@ -111,23 +146,25 @@ final class Consumers {
 
     private void awaitEnd() {
         try {
-            program.ending.await();
+            var unused = program.ending.await(RECEIVE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             throw new IllegalStateException("The checker has ended", e);
         }
     }
 
-    private void repeatConcurrently(List<Step> steps) {
+    private void repeatConcurrently(List<Step> steps, BooleanSupplier isOver) {
         steps.stream()
-                .map(step -> run.cluster.background(() -> repeat(step)))
+                .map(step -> run.cluster.background(() -> repeat(step, isOver)))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
 
-    private void repeat(Step step) {
-        while (!program.isEnding()) {
+    private void repeat(Step step, BooleanSupplier isOver) {
+        while (!program.isEnding() && !isOver.getAsBoolean()) {
             try {
                 step.run();
+            } catch (PlannedError e) {
+                run.history.log(program.name, "gets the Error of a body from receive");
             } catch (JMSException e) {
                 program.survived(e);
                 // An application that tries again at once would only fill the history.

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("full")
 class EveryFrameTest extends ClusterFixture {
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"NGRID", "STOCK"})
     void send(Client client) {
         cutEverywhere(client, Program.PRODUCER, cuts -> Examples.sending(cuts, IN_GROUP, IN_GROUP));
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"NGRID", "STOCK"})
     void transactedForward(Client client) {
         cutEverywhere(
                 client,
@@ -34,7 +34,7 @@ class EveryFrameTest extends ClusterFixture {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"NGRID", "STOCK"})
     void clientAcknowledgedReceive(Client client) {
         cutEverywhere(
                 client,
@@ -55,7 +55,7 @@ class EveryFrameTest extends ClusterFixture {
         assertThat(frames).hasPositiveValue();
 
         List<Scenario> scenarios = new ArrayList<>();
-        for (Cut.Kind kind : Cut.Kind.values()) {
+        for (Cut.Kind kind : List.of(Cut.Kind.BEFORE, Cut.Kind.AFTER, Cut.Kind.SILENCE)) {
             for (int number = 1; number <= frames.get(); number++) {
                 scenarios.add(scenario.apply(List.of(new Cut(Frame.Filter.ANY, number, kind))));
             }

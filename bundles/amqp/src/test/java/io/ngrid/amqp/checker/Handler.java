@@ -3,6 +3,7 @@ package io.ngrid.amqp.checker;
 import io.ngrid.amqp.checker.History.Handling;
 import io.ngrid.amqp.checker.History.Outcome;
 import io.ngrid.amqp.checker.History.Send;
+import io.ngrid.amqp.checker.Mishaps.Failure;
 import io.ngrid.amqp.checker.Scenario.Job;
 import io.ngrid.amqp.checker.Scenario.Mode;
 import io.ngrid.amqp.checker.Scenario.Style;
@@ -10,6 +11,7 @@ import io.ngrid.amqp.checker.Scenario.Target;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.ObjectMessage;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +28,10 @@ final class Handler {
     private final Run run;
     private final Session session;
     private final Mode mode;
-    private final @Nullable MessageProducer forwarder;
+
     private final List<Send> forwards = new ArrayList<>();
     private List<Handling> unit = new CopyOnWriteArrayList<>();
+    private @Nullable MessageProducer forwarder;
     private @Nullable Message last;
 
     Handler(String name, Program program, Session session) throws JMSException {
@@ -52,7 +55,7 @@ final class Handler {
         if (program.isDead() && !run.scenario.consuming().acknowledgesFirst()) {
             return;
         }
-        Label label = Label.find(message.getBody(String.class)).orElseThrow();
+        Label label = Label.find(message.getStringProperty(Label.PROPERTY)).orElseThrow();
         Handling handling = run.history.handling(name, label, message.getJMSRedelivered(), unit);
         last = message;
         Job job = handling.transfer.send.job;
@@ -61,7 +64,7 @@ final class Handler {
         if (earlier < job.crashes()) {
             run.history.log(name, "crashes", List.of(handling.transfer.send));
             program.kill();
-        } else if (earlier - job.crashes() < job.failures()) {
+        } else if (!isReadable(message) || earlier - job.crashes() < job.failures()) {
             handling.isCulprit = true;
             giveBack();
         } else if (!forward()) {
@@ -71,10 +74,21 @@ final class Handler {
         }
     }
 
+    private static boolean isReadable(Message message) {
+        try {
+            return !(message instanceof ObjectMessage object) || object.getObject() != null;
+        } catch (JMSException | PlannedError e) {
+            return false;
+        }
+    }
+
     private void work(Job job) {
         try {
             if (run.scenario.sharing()) {
                 run.awaitAllBusy(name);
+            }
+            if (job.workMillis() == Job.DURING_FAULT) {
+                run.struck.await();
             }
             var unused = program.ending.await(job.workMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -85,6 +99,10 @@ final class Handler {
     private boolean forward() {
         try {
             if (forwarder != null) {
+                // A listener must not wait for a close that waits for it.
+                if (run.scenario.consuming().style() != Style.LISTENER && Watched.isClosed(forwarder)) {
+                    forwarder = session.createProducer(run.queues.target());
+                }
                 forwards.add(program.send(session, forwarder, Job.PLAIN, true));
             }
             return true;
@@ -107,7 +125,7 @@ final class Handler {
             } else {
                 run.history.log(name, "acknowledges", messages);
                 if (mode == Mode.CLIENT) {
-                    Objects.requireNonNull(last).acknowledge();
+                    Watched.acknowledge(session, Objects.requireNonNull(last));
                 }
                 outcome = Outcome.DONE;
             }
@@ -123,7 +141,11 @@ final class Handler {
             session.rollback();
         } else if (mode == Mode.CLIENT) {
             session.recover();
-        } else if (run.scenario.consuming().style() == Style.LISTENER) {
+        }
+        boolean isListener = run.scenario.consuming().style() == Style.LISTENER;
+        if (isListener && run.scenario.mishaps().failure() == Failure.LISTENER_ERROR) {
+            throw new PlannedError();
+        } else if (isListener && mode.isAutomatic()) {
             throw new IllegalStateException("The handler fails");
         }
     }

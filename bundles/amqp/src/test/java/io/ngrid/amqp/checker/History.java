@@ -18,7 +18,7 @@ final class History {
         DONE,
         /** The application has thrown, recovered or rolled back. */
         FAILED,
-        /** Its commit has reported a rollback. */
+        /** Its commit has reported a rollback, or its send that nothing was stored. */
         REFUSED
     }
 
@@ -37,6 +37,9 @@ final class History {
         volatile Outcome outcome = Outcome.UNKNOWN;
         volatile boolean isDead;
 
+        /** Whether the source has it at the end. */
+        volatile boolean isLeft;
+
         private Send(int message, Job job, boolean isForward) {
             this.message = message;
             this.job = job;
@@ -51,7 +54,7 @@ final class History {
 
     /** How a physical connection has ended. */
     enum End {
-        /** The client has ended it before its first link, as it does when an attempt to connect times out. */
+        /** The client has ended it before its first link, as when an attempt to connect times out, or it has short timeouts. */
         ABANDONED,
         CLOSED,
         CUT,
@@ -69,8 +72,16 @@ final class History {
 
         volatile boolean hasAttached;
 
-        Wire(String name) {
+        /** Whether its node pauses. Its messages can then go to other consumers, and its acknowledgements come too late. */
+        final boolean mayLoseLeases;
+
+        Wire(String name, boolean mayLoseLeases) {
             this.name = name;
+            this.mayLoseLeases = mayLoseLeases;
+        }
+
+        boolean isUnreliable() {
+            return isLost() || mayLoseLeases;
         }
 
         boolean isLost() {
@@ -144,6 +155,9 @@ final class History {
     /** The commits that have failed because of a full queue. */
     final AtomicInteger blockedCommits = new AtomicInteger();
 
+    /** The interrupts and closes that may have ended a consumer's unit. Like a rollback, each can count an attempt. */
+    final AtomicInteger abortedUnits = new AtomicInteger();
+
     volatile boolean hasRefusedCommit;
     volatile boolean hasNodeFault;
 
@@ -176,7 +190,7 @@ final class History {
     }
 
     boolean isDisturbed() {
-        return hasNodeFault || wires.stream().anyMatch(Wire::isLost);
+        return hasNodeFault || wires.stream().anyMatch(Wire::isUnreliable);
     }
 
     void log(String actor, String text) {

@@ -6,12 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The body of a message. The proxy fills in the number of each transfer, which tells exactly which one an application is handling.
+ * The property that identifies a message. The proxy fills in the number of each transfer, which tells exactly which one an application is handling.
  *
  * @param message the number of its {@link History.Send}
  * @param transfer the number of its {@link History.Transfer}
  */
 record Label(int message, int transfer) {
+    static final String PROPERTY = "label";
+
     private static final Pattern FORM = Pattern.compile("<#(\\d{5}):(\\d{5})#>");
 
     static Optional<Label> find(String text) {

@@ -9,8 +9,8 @@ interface Plant {
     Plant NONE = new Plant() {};
 
     /** Returns the factory to use instead of the client's. */
-    default ConnectionFactory factory(Client client, String addresses, int prefetch) {
-        return client.factory(addresses, prefetch);
+    default ConnectionFactory factory(Client client, String addresses, Scenario scenario) {
+        return client.factory(addresses, scenario);
     }
 
     /** Returns whether the proxy of a process forwards a frame, which this may also change. */

@@ -9,7 +9,10 @@ import io.ngrid.amqp.checker.Scenario.Job;
 import io.ngrid.amqp.checker.Scenario.Mode;
 import io.ngrid.amqp.checker.Scenario.Style;
 import io.ngrid.amqp.checker.Scenario.Target;
+import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.MessageListener;
+import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +58,8 @@ class PlantedFaultsTest extends ClusterFixture {
                 Examples.consuming(Mode.CLIENT, Style.RECEIVE, Target.NONE, List.of(), failing),
                 new Plant() {
                     @Override
-                    public ConnectionFactory factory(Client client, String addresses, int prefetch) {
-                        return Client.STOCK.factory(addresses, prefetch);
+                    public ConnectionFactory factory(Client client, String addresses, Scenario scenario) {
+                        return Client.STOCK.factory(addresses, scenario);
                     }
                 });
     }
@@ -101,9 +104,75 @@ class PlantedFaultsTest extends ClusterFixture {
                 dropping((process, frame) -> process.equals(Examples.CONSUMER) && Filter.FLOW.matches(frame)));
     }
 
+    @Test
+    void clearedInterruptFlag() {
+        assertCaught(8, "The interrupt flag is cleared", FaultExample.INTERRUPTS, (target, method, arguments) -> {
+            var unused = Thread.interrupted();
+            return Reflection.call(target, method, arguments);
+        });
+    }
+
+    @Test
+    void closeThatIgnoresTheListener() {
+        assertCaught(
+                9,
+                "CLOSE_SESSION has not waited",
+                FaultExample.CLOSE_DURING_LISTENER,
+                (target, method, arguments) ->
+                        target instanceof Session && method.getName().equals("close")
+                                ? null
+                                : Reflection.call(target, method, arguments));
+    }
+
+    @Test
+    void closeThatNeedsAServer() {
+        assertCaught(6, "The producer is stuck", FaultExample.CLOSE_WITHOUT_SERVER, (target, method, arguments) -> {
+            if (target instanceof Connection connection && method.getName().equals("close")) {
+                connection.createSession();
+            }
+            return Reflection.call(target, method, arguments);
+        });
+    }
+
+    @Test
+    void acknowledgementAfterAnError() {
+        assertCaught(5, "m0 is lost", FaultExample.LISTENER_ERROR, (target, method, arguments) -> {
+            if (arguments.length == 1 && arguments[0] instanceof MessageListener listener) {
+                arguments[0] = (MessageListener) message -> {
+                    try {
+                        listener.onMessage(message);
+                    } catch (PlannedError e) {
+                        // This is the defect.
+                    }
+                };
+            }
+            return Reflection.call(target, method, arguments);
+        });
+    }
+
+    @Test
+    void repetitionOfASlowSend() {
+        assertCaught(5, "m3 is stored 2 times", FaultExample.SLOW_DISKS, (target, method, arguments) -> {
+            long start = System.nanoTime();
+            Object result = Reflection.call(target, method, arguments);
+            boolean isOverdue =
+                    method.getName().equals("send") && System.nanoTime() - start >= SlowDisk.DELAY.toNanos();
+            return isOverdue ? Reflection.call(target, method, arguments) : result;
+        });
+    }
+
+    private void assertCaught(int rule, String text, FaultExample example, ClientDefect defect) {
+        assertCaught(rule, text, example.scenario(), example.fault, defect);
+    }
+
     private void assertCaught(int rule, String text, Scenario scenario, Plant plant) {
-        Run run =
-                new Checker(cluster, Client.NGRID).run(List.of(scenario), plant).get(0);
+        assertCaught(rule, text, scenario, Fault.NONE, plant);
+    }
+
+    private void assertCaught(int rule, String text, Scenario scenario, Fault fault, Plant plant) {
+        Run run = new Checker(cluster, Client.NGRID)
+                .run(List.of(scenario), fault, 0, plant)
+                .get(0);
 
         assertThat(run.violations())
                 .anyMatch(each -> each.rule() == rule && each.text().startsWith(text));

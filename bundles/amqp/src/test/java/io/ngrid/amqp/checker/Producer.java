@@ -49,8 +49,13 @@ final class Producer {
 
     private void sendBatch(Session session, MessageProducer producer) throws JMSException {
         List<Send> sends = new ArrayList<>();
-        for (Job job : jobs.subList(next, Math.min(jobs.size(), next + sending.batch()))) {
-            sends.add(program.send(session, producer, job, false));
+        try {
+            for (Job job : jobs.subList(next, Math.min(jobs.size(), next + sending.batch()))) {
+                sends.add(program.send(session, producer, job, false));
+            }
+        } catch (JMSException e) {
+            sends.forEach(send -> send.outcome = Outcome.FAILED); // the close of the connection rolls them back
+            throw e;
         }
         Outcome outcome = program.commit(session, sends);
         sends.forEach(send -> send.outcome = outcome);

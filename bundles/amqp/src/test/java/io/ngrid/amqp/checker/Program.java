@@ -6,6 +6,7 @@ import io.ngrid.amqp.checker.History.Send;
 import io.ngrid.amqp.checker.History.Violation;
 import io.ngrid.amqp.checker.Scenario.Cut;
 import io.ngrid.amqp.checker.Scenario.Job;
+import io.ngrid.api.NoQuorumException;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
@@ -14,8 +15,10 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsOperationTimedOutException;
 
 /** Imitates one process of the application, which has a proxy and a factory. It records the outcomes of sends and commits. */
@@ -30,14 +33,27 @@ final class Program {
     /** Opens when the process crashes or is asked to stop. */
     final CountDownLatch ending = new CountDownLatch(1);
 
+    private final ConnectionFactory real;
     private volatile boolean isDead;
 
-    Program(String name, Run run, int node, Queue<Cut> cuts) {
+    Program(String name, Run run, int node, Queue<Cut> cuts, Queue<Disturbance> disturbances) {
         this.name = name;
         this.run = run;
         this.proxy = new Proxy(name, run, node, cuts);
-        this.factory = run.plant.factory(
-                run.client, proxy.addresses(), run.scenario.consuming().prefetch());
+        this.real = run.plant.factory(run.client, proxy.addresses(), run.scenario);
+        this.factory = Watched.factory(
+                run.scenario.mishaps().contexts() ? Contexts.factory(real) : real, new Disturber(this, disturbances));
+    }
+
+    /** Frees the factory's pool, if any, and the ports. */
+    void dispose() {
+        try (proxy) {
+            if (real instanceof AutoCloseable pool) {
+                pool.close();
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException("Cannot close the factory of " + name, e);
+        }
     }
 
     /** Its threads go on, but they reach no server, and what they are told does not count. */
@@ -56,11 +72,14 @@ final class Program {
         return ending.getCount() == 0;
     }
 
-    /** Sends a job. In a transaction, the caller sets the outcome later. */
+    /** Sends a job, and again if an interrupt has prevented that. In a transaction, the caller sets the outcome later. */
     Send send(Session session, MessageProducer producer, Job job, boolean isForward) throws JMSException {
         boolean isTransacted = session.getTransacted();
         Send send = run.history.send(job, isForward);
-        Message message = session.createTextMessage(new Label(send.message, 0).text());
+        Message message = run.scenario.mishaps().isUnreadable(job)
+                ? session.createObjectMessage(new UnreadableBody())
+                : session.createTextMessage("job");
+        message.setStringProperty(Label.PROPERTY, new Label(send.message, 0).text());
         message.setBooleanProperty(Queues.SELECTED, job.selected());
         if (job.group() != 0) {
             message.setStringProperty("JMSXGroupID", "g" + job.group());
@@ -68,6 +87,12 @@ final class Program {
         run.history.log(name, isForward ? "forwards" : "sends " + job, List.of(send));
         try {
             producer.send(message, DeliveryMode.PERSISTENT, Message.DEFAULT_PRIORITY, job.ttlMillis());
+        } catch (DisturbedException e) {
+            send.outcome = (e.isOutcomeUnknown() || isDead) && !isTransacted ? Outcome.UNKNOWN : Outcome.REFUSED;
+            if (!e.isInterrupt) {
+                throw e;
+            }
+            return send.outcome == Outcome.UNKNOWN ? send : send(session, producer, job, isForward);
         } catch (JMSException e) {
             if (!isTransacted && !run.client.has(Difference.DOUBLED_SEND)) {
                 violated("A send has failed although the cluster had a quorum: " + e, List.of(send));
@@ -109,6 +134,12 @@ final class Program {
             return Outcome.UNKNOWN;
         } else if (failure instanceof TransactionRolledBackException) {
             return Outcome.REFUSED;
+        } else if (failure instanceof DisturbedException disturbed) {
+            if (disturbed.isOutcomeUnknown()) {
+                return Outcome.UNKNOWN;
+            } else if (!disturbed.isInterrupt || disturbed.original instanceof TransactionRolledBackException) {
+                return Outcome.REFUSED;
+            }
         }
         violated("A commit has not told its outcome although the cluster had a quorum: " + failure, messages);
         return Outcome.UNKNOWN;
@@ -120,17 +151,34 @@ final class Program {
         }
     }
 
+    void violated(int rule, String text) {
+        if (!isDead) {
+            run.history.violations.add(new Violation(rule, text));
+        }
+    }
+
     /** Notes an exception after which the application goes on. */
     void survived(Exception failure) {
         if (!isDead) {
             run.history.log(name, "ERROR " + failure);
             System.out.println(run.client + ", " + run.scenario.name() + ", " + name + " goes on after " + failure);
-            if (!run.client.has(Difference.HUNG_RECOVERY)) {
+            if (!isAllowed(failure)) {
+                failure.printStackTrace(System.out);
                 run.history.violations.add(
                         new Violation(6, name + " has got an exception that no rule allows: " + failure));
             }
             restartIfHung(failure);
         }
+    }
+
+    private boolean isAllowed(Exception failure) {
+        if (failure instanceof JMSException && run.history.isDisturbed() && run.client.has(Difference.LOCAL_SERVER)) {
+            if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(NoQuorumException.class::isInstance)) {
+                return true;
+            }
+        }
+        return failure instanceof DisturbedException || run.client.has(Difference.HUNG_RECOVERY);
     }
 
     /** The producer needs no restart, because it replaces its connection after an exception. */

@@ -2,6 +2,8 @@ package io.ngrid.amqp.checker;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ngrid.amqp.checker.Client.Difference;
+import io.ngrid.amqp.checker.Disturbance.Network;
 import io.ngrid.amqp.checker.History.End;
 import io.ngrid.amqp.checker.History.Wire;
 import io.ngrid.amqp.checker.Scenario.Cut;
@@ -14,15 +16,19 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.qpid.proton.amqp.transport.Close;
 
-/** Relays the connections of one process to all nodes, frame by frame, and cuts them. Thread-safe. */
+/** Relays the connections of one process to all nodes, frame by frame, and cuts or delays them. Thread-safe. */
 final class Proxy implements AutoCloseable {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final int OUTAGE_ROUNDS = 33;
     private static final boolean LOGS_FRAMES = Boolean.getBoolean("ngrid.checker.frames");
 
     /** A SASL header, and a frame that offers only an unknown mechanism. After that, Qpid JMS does not connect again. */
@@ -34,7 +40,11 @@ final class Proxy implements AutoCloseable {
     private final Queue<Cut> cuts;
     private final List<ServerSocket> listeners = new ArrayList<>();
     private final List<Relay> relays = new ArrayList<>();
+    private final List<Network> outages = new ArrayList<>();
+    private final List<Runnable> beforeRequest = new ArrayList<>();
     private int matches;
+    private int refusalsLeft;
+    private long outageEnd;
     private boolean dead;
 
     /** @param cuts is consumed, so that the next process gets those that are left */
@@ -55,9 +65,46 @@ final class Proxy implements AutoCloseable {
     }
 
     String addresses() {
-        return listeners.stream()
-                .map(listener -> "amqp://127.0.0.1:" + listener.getLocalPort())
-                .collect(Collectors.joining(","));
+        List<Integer> ports = new ArrayList<>(
+                listeners.stream().map(ServerSocket::getLocalPort).toList());
+        if (run.scenario.mishaps().blackHole() > 0) {
+            ports.add(run.scenario.mishaps().blackHole() - 1, run.cluster.blackHole.port());
+        }
+        return ports.stream().map(port -> "amqp://127.0.0.1:" + port).collect(Collectors.joining(","));
+    }
+
+    synchronized void beforeNextRequest(Runnable action) {
+        beforeRequest.add(action);
+    }
+
+    synchronized boolean hasLateBytes() {
+        return relays.stream().anyMatch(relay -> relay.requests.isHolding() || relay.answers.isHolding());
+    }
+
+    /** Puts all connections and addresses into a state, and returns the action that restores the addresses. */
+    synchronized Runnable isolate(Network state) {
+        outages.add(state);
+        switch (state) {
+            case UP -> {}
+            case REFUSING -> relays.forEach(relay -> relay.cut(End.CUT, "by an outage"));
+            case SILENT -> relays.forEach(Relay::silence);
+        }
+        return () -> {
+            synchronized (this) {
+                outages.remove(state);
+            }
+        };
+    }
+
+    private void later(int millis, Runnable action) {
+        var unused = Cluster.after(Duration.ofMillis(millis))
+                .thenRunAsync(
+                        () -> {
+                            synchronized (this) {
+                                action.run();
+                            }
+                        },
+                        run.cluster::execute);
     }
 
     private void accept(ServerSocket listener, int node) {
@@ -74,8 +121,12 @@ final class Proxy implements AutoCloseable {
         if (dead) {
             client.getOutputStream().write(FINAL_REFUSAL);
             run.cluster.execute(() -> ignore(client));
-        } else if (run.cluster.isFrozen(node)) {
-            run.history.log(name, "connects to the frozen node " + node);
+        } else if (outages.contains(Network.REFUSING) || (refusalsLeft-- > 0 && System.nanoTime() - outageEnd < 0)) {
+            client.close();
+        } else if (run.client.has(Difference.LOCAL_SERVER) && run.cluster.isAway(node)) {
+            admit(client, run.cluster.sound()); // which stands in for the restarted server
+        } else if (run.cluster.isFrozen(node) || outages.contains(Network.SILENT)) {
+            run.history.log(name, "connects to the silent node " + node);
             run.cluster.execute(() -> ignore(client));
         } else {
             try {
@@ -100,14 +151,14 @@ final class Proxy implements AutoCloseable {
         relays.forEach(relay -> relay.cut(End.CRASH, ""));
     }
 
-    /** Applies a fault to the connections of its node. Those that it does not touch are left to the server. */
-    synchronized void strike(int node, Cluster.Fault fault) {
+    /** Applies a fault to the connections of its nodes. Those that it does not touch are left to the server. */
+    synchronized void strike(Fault fault) {
         for (Relay relay : relays) {
-            if (relay.node == node && relay.wire.end == null) {
+            if (run.cluster.isFaulty(relay.node) && relay.wire.end == null) {
                 relay.isStruck = true;
-                if (fault == Cluster.Fault.KILL) {
+                if (fault == Fault.KILL || (fault == Fault.FREEZE && run.client.has(Difference.LOCAL_SERVER))) {
                     relay.cut(End.NODE_FAULT, "");
-                } else if (fault == Cluster.Fault.FREEZE) {
+                } else if (fault == Fault.FREEZE) {
                     relay.end(End.NODE_FAULT, "frozen");
                     relay.isFrozen = true;
                 }
@@ -126,7 +177,7 @@ final class Proxy implements AutoCloseable {
         }
     }
 
-    private static void closeQuietly(Closeable socket) {
+    static void closeQuietly(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {
@@ -139,8 +190,10 @@ final class Proxy implements AutoCloseable {
         final Socket client;
         final Socket server;
         final int node;
-        final Wire wire = new Wire(name + "/" + (relays.size() + 1));
-        final Tap tap = new Tap(run.history, wire);
+        final Wire wire;
+        final Tap tap;
+        final DelayLine requests = new DelayLine();
+        final DelayLine answers = new DelayLine();
         boolean isCut;
         boolean isFrozen;
         boolean isStruck;
@@ -149,6 +202,8 @@ final class Proxy implements AutoCloseable {
             this.client = client;
             this.server = server;
             this.node = node;
+            wire = new Wire(name + "/" + (relays.size() + 1), run.cluster.mayLoseLeases(node));
+            tap = new Tap(run.history, wire);
             isStruck = run.cluster.isFaulty(node);
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
@@ -170,8 +225,10 @@ final class Proxy implements AutoCloseable {
             } catch (IOException e) {
                 synchronized (Proxy.this) {
                     if (toServer || !isFrozen) {
-                        boolean isAttempt = toServer && !wire.hasAttached && !isStruck;
-                        cut(isAttempt ? End.ABANDONED : unplanned(), "by the " + (toServer ? "client" : "server"));
+                        line(toServer)
+                                .pass(() -> cut(
+                                        toServer ? leftByClient() : unplanned(),
+                                        "by the " + (toServer ? "client" : "server")));
                     }
                 }
             }
@@ -180,6 +237,16 @@ final class Proxy implements AutoCloseable {
         /** A server also repairs the buffers of stock Qpid JMS on a node that has had a fault. */
         private static boolean isRepair(Close close) {
             return String.valueOf(close.getError().getDescription()).startsWith("A transacted session");
+        }
+
+        private DelayLine line(boolean toServer) {
+            return toServer ? requests : answers;
+        }
+
+        private End leftByClient() {
+            return !isStruck && (!wire.hasAttached || run.scenario.mishaps().shortTimeouts())
+                    ? End.ABANDONED
+                    : unplanned();
         }
 
         private End unplanned() {
@@ -193,26 +260,56 @@ final class Proxy implements AutoCloseable {
             if (isCut || isFrozen) {
                 return;
             }
+            if (frame.toServer && frame.body != null) {
+                beforeRequest.forEach(Runnable::run);
+                beforeRequest.clear();
+            }
             Cut cut = cuts.peek();
-            if (cut == null || !cut.at().matches(frame) || ++matches < cut.number()) {
-                forward(frame);
+            if (cut != null && cut.at().matches(frame) && ++matches >= cut.number()) {
+                matches = 0;
+                apply(cuts.remove(), frame);
+            }
+            line(frame.toServer).pass(() -> forward(frame));
+        }
+
+        private void apply(Cut cut, Frame frame) {
+            String detail = cut + ": " + frame;
+            if (cut.kind().delays(true) || cut.kind().delays(false)) {
+                run.history.log(wire.name, detail);
+                Stream.of(true, false)
+                        .filter(cut.kind()::delays)
+                        .map(this::line)
+                        .forEach(line -> {
+                            line.hold();
+                            later(cut.millis(), line::release);
+                        });
                 return;
             }
-            cuts.remove();
-            matches = 0;
-            end(End.CUT, cut.kind() + " " + frame);
+            end(End.CUT, detail);
             if (cut.kind() == Cut.Kind.AFTER) {
-                forward(frame);
+                line(frame.toServer).pass(() -> forward(frame));
             }
-            if (cut.kind() == Cut.Kind.SILENCE) {
-                isFrozen = true;
-                closeQuietly(server::shutdownOutput);
-            } else {
-                cut(End.CUT, "");
+            switch (cut.kind()) {
+                case SILENCE -> silence();
+                case OUTAGE -> {
+                    refusalsLeft = OUTAGE_ROUNDS * Cluster.SIZE;
+                    outageEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(cut.millis());
+                    relays.forEach(relay -> relay.cut(End.CUT, "by an outage"));
+                }
+                default -> cut(End.CUT, "");
             }
         }
 
+        void silence() {
+            end(End.CUT, "by silence");
+            isFrozen = true;
+            closeQuietly(server::shutdownOutput);
+        }
+
         private void forward(Frame frame) {
+            if (isCut || isFrozen) {
+                return;
+            }
             if (LOGS_FRAMES) {
                 run.history.log(wire.name, frame.toString());
             }
@@ -220,8 +317,9 @@ final class Proxy implements AutoCloseable {
                 tap.toServer(frame);
             }
             if (frame.body instanceof Close close && (!frame.toServer || close.getError() != null)) {
+                End loss = frame.toServer ? leftByClient() : unplanned();
                 end(
-                        close.getError() == null ? End.CLOSED : isRepair(close) ? End.UNPROVOKED : unplanned(),
+                        close.getError() == null ? End.CLOSED : isRepair(close) ? End.UNPROVOKED : loss,
                         close.getError() == null ? "" : frame.toString());
             }
             try {

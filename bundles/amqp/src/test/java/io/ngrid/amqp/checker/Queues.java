@@ -2,6 +2,7 @@ package io.ngrid.amqp.checker;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.amqp.checker.History.Send;
 import io.ngrid.amqp.checker.Scenario.Source;
 import io.ngrid.amqp.checker.Scenario.Target;
@@ -11,6 +12,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.jms.client.NGridConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -108,7 +110,9 @@ final class Queues {
 
     private void subscribe() throws JMSException {
         String address = "amqp://127.0.0.1:" + cluster.port(cluster.sound());
-        try (Connection connection = Client.NGRID.factory(address, 0).createConnection()) {
+        try (Connection connection = new NGridConnectionFactory(
+                        address + "?jms.prefetchPolicy.all=0", AmqpCluster.USER, AmqpCluster.PASSWORD)
+                .createConnection()) {
             identify(connection);
             consumer(connection.createSession()).close();
         }
@@ -140,6 +144,15 @@ final class Queues {
     void logRemains() {
         for (ElementState state : PENDING) {
             list(sourceQueue, state).forEach(element -> log(state.toString(), element));
+        }
+    }
+
+    /** A send whose outcome is unknown can be stored after the source was found drained. */
+    void readLatecomers() {
+        for (ElementState state : PENDING) {
+            list(sourceQueue, state).stream()
+                    .filter(this::isWork)
+                    .forEach(element -> log(state.toString(), element).isLeft = true);
         }
     }
 

@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks a history against the rules. {@link Run} notices standstills (6) and idle consumers (7).
+ * Checks a history against the rules. {@link Run} notices standstills (6) and idle consumers (7),
+ * {@link Disturber} checks interrupts (8), and {@link Closer} closes (9).
  *
  * <ol>
  *   <li>An acknowledged message never returns, unless the acknowledgement was lost with its connection. A repeat is marked.
@@ -25,6 +26,8 @@ import java.util.List;
  *   <li>Sends and commits take effect once, and tell the truth.
  *   <li>Nothing stands still, and a reconnection does not cause another.
  *   <li>Idle consumers get work first.
+ *   <li>A call keeps the interrupt flag, and an interrupted thread sends nothing.
+ *   <li>A close waits for a running listener.
  * </ol>
  */
 final class Rules {
@@ -88,6 +91,9 @@ final class Rules {
     /** Whether it was acknowledged, and no lost connection can have undone that. A cut delivers the frames before it. */
     private boolean isFinal(Handling handling) {
         Wire wire = handling.transfer.wire;
+        if (wire.mayLoseLeases && mode != Mode.TRANSACTED) {
+            return false;
+        }
         return handling.outcome == Outcome.DONE
                 && (mode == Mode.TRANSACTED
                         || !wire.isLost()
@@ -95,7 +101,7 @@ final class Rules {
     }
 
     private void checkDeadLetter(Send send) {
-        if (!send.isDead || send.job.ttlMillis() > 0) {
+        if (!send.isDead || send.job.ttlMillis() > 0 || scenario.mishaps().isUnreadable(send.job)) {
             return;
         }
         long failures = send.handlings.stream()
@@ -113,10 +119,13 @@ final class Rules {
                                 .distinct()
                                 .count()
                         + failures;
+        // A lease that ends in a pause never counts, but it can use up a free loss.
+        long free = history.wires.stream().anyMatch(wire -> wire.mayLoseLeases)
+                ? 0
+                : GatewayDelivery.SUSPECT_LOSSES - (wasInterrupted ? 1 : 0);
         long losses = Math.min(
-                send.transfers.stream().filter(this::mayCountAsLoss).count(),
-                Math.max(0, lostConnections() - GatewayDelivery.SUSPECT_LOSSES + (wasInterrupted ? 1 : 0)));
-        if (failures + losses < scenario.maxDeliveries()) {
+                send.transfers.stream().filter(this::mayCountAsLoss).count(), Math.max(0, lostConnections() - free));
+        if (failures + losses + history.abortedUnits.get() < scenario.maxDeliveries()) {
             violated(
                     2,
                     send + " is a dead letter after " + failures + " failures and " + losses + " losses that count",
@@ -159,7 +168,7 @@ final class Rules {
         int attempt = isReleasedOnFailure() ? -1 : 0;
         for (Handling failure : send.handlings) {
             // A failure can be lost with its connection, or with the lease that a node held.
-            if (!failure.isCulprit || failure.transfer.wire.isLost() || history.hasNodeFault) {
+            if (!failure.isCulprit || failure.transfer.wire.isUnreliable() || history.hasNodeFault) {
                 continue;
             }
             attempt++;
@@ -225,9 +234,15 @@ final class Rules {
     }
 
     private boolean isOvertaken(Handling handling, Handling by) {
-        boolean isLeftOver = (handling.transfer.wire.isLost() || mayBeStale(handling))
+        boolean isLeftOver = (handling.transfer.wire.isUnreliable() || mayBeStale(handling))
                 && handling.transfer.number < by.transfer.number;
-        return handling.decided > by.start && handling.unit != by.unit && !isLeftOver;
+        // The close of its session has returned it.
+        boolean isAborted = history.abortedUnits.get() > 0
+                && handling.outcome != Outcome.DONE
+                && handling.transfer.number < by.transfer.number
+                && handling.transfer.send.transfers.stream()
+                        .anyMatch(each -> each.number > handling.transfer.number && each.number < by.transfer.number);
+        return !isAborted && handling.decided > by.start && handling.unit != by.unit && !isLeftOver;
     }
 
     /** Whether the application has finished a message, as far as it knows, or holds it in the same unit as the next one. */
@@ -239,10 +254,10 @@ final class Rules {
     }
 
     private void checkEffect(Send send) {
-        boolean isStored = send.arrivals.get() > 0 || !send.transfers.isEmpty() || send.isDead;
+        boolean isStored = send.arrivals.get() > 0 || !send.transfers.isEmpty() || send.isDead || send.isLeft;
         if (send.outcome == Outcome.FAILED || send.outcome == Outcome.REFUSED) {
             if (isStored) {
-                violated(5, send + " is stored although its transaction was reported as rolled back", send);
+                violated(5, send + " is stored although its send or transaction was reported as failed", send);
             }
         } else if (send.arrivals.get() > 1 && !mayBeDoubled(send)) {
             violated(5, send + " is stored " + send.arrivals + " times", send);
@@ -259,7 +274,7 @@ final class Rules {
         if (scenario.consuming().acknowledgesFirst() && !send.handlings.isEmpty()) {
             return false; // JMS has acknowledged it, whatever the handler has made of it
         }
-        return (send.outcome == Outcome.DONE || isStored)
+        return (send.outcome == Outcome.DONE || (isStored && !send.isLeft))
                 && send.job.ttlMillis() == 0
                 && !send.isDead
                 && send.handlings.stream()

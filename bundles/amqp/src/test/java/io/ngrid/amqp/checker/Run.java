@@ -40,6 +40,7 @@ final class Run {
     final History history = new History();
     final Queues queues;
     final CountDownLatch consumersStarted;
+    final CountDownLatch struck = new CountDownLatch(1);
 
     private final List<Program> programs = new CopyOnWriteArrayList<>();
     private final List<CompletableFuture<?>> tasks = new ArrayList<>();
@@ -82,11 +83,12 @@ final class Run {
         }
         // A client that is still running must not find the port of another scenario.
         var unused = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new))
-                .whenComplete((ignored, failure) -> programs.forEach(program -> program.proxy.close()));
+                .whenComplete((ignored, failure) -> programs.forEach(Program::dispose));
         try {
             tasks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
         } catch (CompletionException e) {
-            throw new IllegalStateException(client + " has thrown an unchecked exception in " + scenario, e);
+            e.printStackTrace(System.out);
+            violations.add(new Violation(6, "The client has thrown an unchecked exception: " + e.getCause()));
         }
     }
 
@@ -101,7 +103,8 @@ final class Run {
                 Program.PRODUCER,
                 this,
                 scenario.sending().node(),
-                queueOf(scenario.sending().cuts()));
+                queueOf(scenario.sending().cuts()),
+                queueOf(scenario.mishaps().producer()));
         programs.add(program);
         CompletableFuture<?> producer = cluster.background(new Producer(program)::run);
         tasks.add(producer);
@@ -115,9 +118,12 @@ final class Run {
             return false;
         }
         stop();
-        return await("A consumer does not close", () -> tasks.stream().allMatch(CompletableFuture::isDone))
+        return await(
+                        "A consumer does not close",
+                        () -> tasks.stream().allMatch(CompletableFuture::isDone) && !hasLateBytes())
                 && await("The results cannot be read", () -> {
                     queues.emptyTarget();
+                    queues.readLatecomers();
                     queues.readDeadLetters();
                     return true;
                 });
@@ -128,11 +134,15 @@ final class Run {
         boolean seemsDone = history.sends.stream()
                 .filter(send -> !send.isForward && send.job.selected() && send.outcome == Outcome.DONE)
                 .allMatch(send -> send.handlings.stream().anyMatch(handling -> handling.outcome == Outcome.DONE));
-        return (seemsDone || ++polls % POLLS_PER_READ == 0) && queues.isDrained();
+        return (seemsDone || ++polls % POLLS_PER_READ == 0) && !hasLateBytes() && queues.isDrained();
     }
 
-    private static Queue<Cut> queueOf(List<Cut> cuts) {
-        return new ConcurrentLinkedQueue<>(cuts);
+    private boolean hasLateBytes() {
+        return programs.stream().anyMatch(program -> program.proxy.hasLateBytes());
+    }
+
+    private static <T> Queue<T> queueOf(List<T> faults) {
+        return new ConcurrentLinkedQueue<>(faults);
     }
 
     private void startConsumers() {
@@ -140,19 +150,21 @@ final class Run {
             char name = (char) ('a' + index);
             int node = (scenario.consuming().node() - 1 + index) % Cluster.SIZE + 1;
             Queue<Cut> cuts = queueOf(index == 0 ? scenario.consuming().cuts() : List.of());
-            tasks.add(cluster.background(() -> supervise(name, node, cuts)));
+            Queue<Disturbance> disturbances =
+                    queueOf(index == 0 ? scenario.mishaps().consumer() : List.of());
+            tasks.add(cluster.background(() -> supervise(name, node, cuts, disturbances)));
         }
     }
 
     /** Starts a consuming process, and another one after each crash. */
-    private void supervise(char name, int node, Queue<Cut> cuts) {
+    private void supervise(char name, int node, Queue<Cut> cuts, Queue<Disturbance> disturbances) {
         for (int life = 1; ; life++) {
             Program program;
             synchronized (this) {
                 if (isStopping) {
                     return;
                 }
-                program = new Program(name + String.valueOf(life), this, node, cuts);
+                program = new Program(name + String.valueOf(life), this, node, cuts, disturbances);
                 programs.add(program);
             }
             new Consumers(program).run();
@@ -176,7 +188,7 @@ final class Run {
             }
             int previous = progress;
             progress = history.progress.get();
-            moved = progress == previous ? moved : cluster.clock();
+            moved = progress == previous && !hasLateBytes() ? moved : cluster.clock();
             Duration pause = cluster.clock().minus(moved);
             longestPause = pause.compareTo(longestPause) > 0 ? pause : longestPause;
             if (pause.compareTo(plant.standstill().orElse(STANDSTILL.plus(client.timeouts()))) > 0) {
@@ -226,10 +238,10 @@ final class Run {
         allBusy.await();
     }
 
-    void strike(int node, Cluster.Fault fault) {
-        history.hasNodeFault = true;
+    void strike(int node, Fault fault) {
+        history.hasNodeFault = fault.mayEndConnections(true);
         history.log("checker", fault + " of node " + node);
-        programs.forEach(program -> program.proxy.strike(node, fault));
+        programs.forEach(program -> program.proxy.strike(fault));
     }
 
     List<Violation> violations() {
@@ -246,6 +258,8 @@ final class Run {
                         .map(each -> client + ", " + scenario.name() + ", rule " + each.rule() + ": " + each.text())
                         .distinct()
                         .collect(Collectors.joining("\n"))
-                + "\n" + scenario + "\n" + history.describe(violations.get(0).messages());
+                + "\n" + scenario + "\n"
+                + history.describe(
+                        violations.isEmpty() ? List.of() : violations.get(0).messages());
     }
 }

@@ -16,7 +16,24 @@ record Scenario(
         Sending sending,
         Consuming consuming,
         Target target,
-        boolean sharing) {
+        boolean sharing,
+        Mishaps mishaps) {
+
+    Scenario(
+            String name,
+            Source source,
+            int maxDeliveries,
+            List<Job> jobs,
+            Sending sending,
+            Consuming consuming,
+            Target target,
+            boolean sharing) {
+        this(name, source, maxDeliveries, jobs, sending, consuming, target, sharing, Mishaps.NONE);
+    }
+
+    Scenario with(Mishaps others) {
+        return new Scenario(name, source, maxDeliveries, jobs, sending, consuming, target, sharing, others);
+    }
 
     enum Source {
         QUEUE,
@@ -67,11 +84,16 @@ record Scenario(
      * @param group 0 for none
      * @param selected whether the consumers' selector matches it
      * @param ttlMillis 0 for none
+     * @param workMillis or {@link #DURING_FAULT}
      * @param failures how often the handler fails before it succeeds
      * @param crashes how often it kills its process before that
      */
     record Job(int group, boolean selected, int ttlMillis, int workMillis, int failures, int crashes) {
         static final int ALWAYS = Integer.MAX_VALUE;
+
+        /** The handler works until the pauses of the nodes are over. */
+        static final int DURING_FAULT = -1;
+
         static final Job PLAIN = new Job(0, true, 0, 0, 0, 0);
 
         @Override
@@ -123,21 +145,36 @@ record Scenario(
     }
 
     /**
-     * Ends a connection at a frame. A process has its cuts one after the other, so one with a small number hits a recovery.
+     * Ends or delays a connection at a frame. A process has its cuts one after the other, so one with a small number hits a recovery.
      *
      * @param number counts the matching frames since the previous cut, from 1
+     * @param millis the length of a delay, or the maximum length of an outage
      */
-    record Cut(Frame.Filter at, int number, Kind kind) {
+    record Cut(Frame.Filter at, int number, Kind kind, int millis) {
+        Cut(Frame.Filter at, int number, Kind kind) {
+            this(at, number, kind, 0);
+        }
+
         enum Kind {
             BEFORE,
             AFTER,
             /** From this frame on, the client hears nothing, as from a frozen node. */
-            SILENCE
+            SILENCE,
+            /** Like {@link #BEFORE}, and all addresses then refuse connections for more rounds than a close would wait. */
+            OUTAGE,
+            /** From this frame on, the bytes of both directions arrive late, even if their sender has left by then. */
+            LATE,
+            LATE_REQUESTS,
+            LATE_ANSWERS;
+
+            boolean delays(boolean toServer) {
+                return this == LATE || this == (toServer ? LATE_REQUESTS : LATE_ANSWERS);
+            }
         }
 
         @Override
         public String toString() {
-            return kind + " " + at + " " + number;
+            return kind + " " + at + " " + number + (millis == 0 ? "" : " for " + millis + " ms");
         }
     }
 
