@@ -54,12 +54,14 @@ enum Client {
             "jms.closeTimeout", "5000",
             "amqp.idleTimeout", "8000");
 
+    private static final int SHORT_CLOSE_MILLIS = 2000;
+
     /** The rounds are so fast that a new connection needs more of them to outlast an outage. */
     private static final Map<String, String> SHORT_TIMEOUTS = Map.of(
             "amqp.idleTimeout", "1000",
             "transport.connectTimeout", "500",
             "jms.connectTimeout", "2000",
-            "jms.closeTimeout", "2000",
+            "jms.closeTimeout", String.valueOf(SHORT_CLOSE_MILLIS),
             "failover.maxReconnectDelay", "20",
             "failover.startupMaxReconnectAttempts", "1000");
 
@@ -71,6 +73,11 @@ enum Client {
     /** The time that its timeouts of a request and a close can add to a standstill. */
     Duration timeouts() {
         return Duration.ofSeconds(has(Difference.HUNG_RECOVERY) ? 15 : 0);
+    }
+
+    /** How long NGrid's factories let a close wait for a server. */
+    static Duration closeTimeout(Scenario scenario) {
+        return Duration.ofMillis(scenario.mishaps().shortTimeouts() ? SHORT_CLOSE_MILLIS : 15_000);
     }
 
     /** The caller must close a factory that is {@link AutoCloseable}. */

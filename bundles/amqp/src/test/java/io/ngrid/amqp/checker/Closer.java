@@ -51,6 +51,7 @@ final class Closer {
         }
         CompletableFuture<?> closed = new CompletableFuture<>();
         target.closing = closed;
+        target.closeBegins();
         return start(() -> {
             close((AutoCloseable) target.real, due.network());
             closed.complete(null);

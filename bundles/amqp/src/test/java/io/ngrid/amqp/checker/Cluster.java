@@ -148,7 +148,7 @@ final class Cluster implements AutoCloseable {
         switch (fault) {
             case NONE -> {}
             case RESTART_SERVER -> host(victim).restartServer();
-            case RESTART_NODE -> host(victim).restartNode();
+            case RESTART_NODE -> restartNode(runs);
             case STOP, KILL, FREEZE -> host(victim).stop();
             case SLOW_DISKS -> hosts.forEach(host -> host.disk.isSlow = true);
             case PAUSE -> pause(PAUSE, runs);
@@ -160,6 +160,18 @@ final class Cluster implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** A stopped node renews no lease, and on a busy machine its restart can outlast one. */
+    private void restartNode(List<Run> runs) {
+        Trigger lapse = new Trigger(() -> runs.stream()
+                .flatMap(run -> run.history.wires.stream())
+                .filter(wire -> wire.node == victim)
+                .forEach(wire -> wire.mayLoseLeases = true));
+        var unused = after(Host.Timing.NORMAL.lease().dividedBy(2)).thenRun(lapse::fire);
+        host(victim).restartNode();
+        awaitReady();
+        lapse.disarm();
     }
 
     private void pause(Duration length, List<Run> runs) {

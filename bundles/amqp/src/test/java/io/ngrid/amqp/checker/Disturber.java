@@ -68,8 +68,14 @@ final class Disturber {
         } catch (DisturbedException e) {
             throw e;
         } catch (JMSException e) {
-            // A close must not affect a running listener.
-            throw target.isClosing() && !IN_LISTENER.get() ? new DisturbedException(e, false) : e;
+            // A close affects a running listener only after its timeout.
+            boolean isExcused = IN_LISTENER.get()
+                    ? target.isClosingFor(Client.closeTimeout(program.run.scenario))
+                    : target.isClosing();
+            if (isExcused && IN_LISTENER.get()) {
+                mayAbortUnit();
+            }
+            throw isExcused ? new DisturbedException(e, false) : e;
         }
     }
 

@@ -67,16 +67,18 @@ final class History {
     /** A physical connection. */
     static final class Wire {
         final String name;
+        final int node;
         volatile @Nullable End end;
         volatile long endedAt;
 
         volatile boolean hasAttached;
 
-        /** Whether its node pauses. Its messages can then go to other consumers, and its acknowledgements come too late. */
-        final boolean mayLoseLeases;
+        /** Whether its node pauses, or restarts slowly. Its messages can then go to other consumers, and its acknowledgements come too late. */
+        volatile boolean mayLoseLeases;
 
-        Wire(String name, boolean mayLoseLeases) {
+        Wire(String name, int node, boolean mayLoseLeases) {
             this.name = name;
+            this.node = node;
             this.mayLoseLeases = mayLoseLeases;
         }
 

@@ -178,7 +178,10 @@ final class Program {
                 return true;
             }
         }
-        return failure instanceof DisturbedException || run.client.has(Difference.HUNG_RECOVERY);
+        // An open frame cannot be taken back, so an interrupted first use may end its connection.
+        boolean isUnopened =
+                String.valueOf(failure.getMessage()).contains("was not opened, because its thread was interrupted");
+        return isUnopened || failure instanceof DisturbedException || run.client.has(Difference.HUNG_RECOVERY);
     }
 
     /** The producer needs no restart, because it replaces its connection after an exception. */

@@ -202,7 +202,7 @@ final class Proxy implements AutoCloseable {
             this.client = client;
             this.server = server;
             this.node = node;
-            wire = new Wire(name + "/" + (relays.size() + 1), run.cluster.mayLoseLeases(node));
+            wire = new Wire(name + "/" + (relays.size() + 1), node, run.cluster.mayLoseLeases(node));
             tap = new Tap(run.history, wire);
             isStruck = run.cluster.isFaulty(node);
             client.setTcpNoDelay(true);

@@ -139,7 +139,15 @@ final class Rules {
         return mode == Mode.TRANSACTED
                 && scenario.target() != Scenario.Target.NONE
                 && wire.isLost()
-                && wire.endedAt - handling.start > Cluster.TRANSACTION_TIMEOUT.toNanos() / 2;
+                && wire.endedAt - handling.unit.get(0).start > Cluster.TRANSACTION_TIMEOUT.toNanos() / 2;
+    }
+
+    /** The server returns the messages of a transaction at its timeout, before the application decides on them. */
+    private boolean isOverdue(Handling handling) {
+        return mode == Mode.TRANSACTED
+                && scenario.target() != Scenario.Target.NONE
+                && handling.outcome != Outcome.DONE
+                && handling.decided - handling.unit.get(0).start > Cluster.TRANSACTION_TIMEOUT.toNanos() / 2;
     }
 
     private boolean isRolledBackByClient(Handling handling) {
@@ -168,7 +176,10 @@ final class Rules {
         int attempt = isReleasedOnFailure() ? -1 : 0;
         for (Handling failure : send.handlings) {
             // A failure can be lost with its connection, or with the lease that a node held.
-            if (!failure.isCulprit || failure.transfer.wire.isUnreliable() || history.hasNodeFault) {
+            if (!failure.isCulprit
+                    || failure.transfer.wire.isUnreliable()
+                    || history.hasNodeFault
+                    || isOverdue(failure)) {
                 continue;
             }
             attempt++;
@@ -234,7 +245,7 @@ final class Rules {
     }
 
     private boolean isOvertaken(Handling handling, Handling by) {
-        boolean isLeftOver = (handling.transfer.wire.isUnreliable() || mayBeStale(handling))
+        boolean isLeftOver = (handling.transfer.wire.isUnreliable() || mayBeStale(handling) || isOverdue(handling))
                 && handling.transfer.number < by.transfer.number;
         // The close of its session has returned it.
         boolean isAborted = history.abortedUnits.get() > 0

@@ -10,6 +10,7 @@ import jakarta.jms.MessageListener;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,8 @@ final class Watched implements Reflection.Calls {
 
     private final Disturber disturber;
     private final @Nullable Watched parent;
+
+    private volatile @Nullable Long closeNanos;
 
     private Watched(Object real, @Nullable Watched parent, Disturber disturber) {
         this.real = real;
@@ -71,6 +74,16 @@ final class Watched implements Reflection.Calls {
         return withParents().anyMatch(each -> each.closing != null);
     }
 
+    void closeBegins() {
+        closeNanos = System.nanoTime();
+    }
+
+    /** Whether its close or that of a parent, by any thread, has begun at least this long ago. */
+    boolean isClosingFor(Duration time) {
+        return withParents()
+                .anyMatch(each -> each.closeNanos != null && System.nanoTime() - each.closeNanos >= time.toNanos());
+    }
+
     private boolean awaitClose() {
         var closes =
                 withParents().map(each -> each.closing).filter(Objects::nonNull).toList();
@@ -83,6 +96,8 @@ final class Watched implements Reflection.Calls {
         Call call = Call.of(method.getName());
         if (call == Call.CLOSE && awaitClose()) {
             return null;
+        } else if (call == Call.CLOSE) {
+            closeBegins();
         }
         if (arguments.length == 1 && arguments[0] instanceof MessageListener listener) {
             arguments[0] = (MessageListener) message -> disturber.listen(this, () -> listener.onMessage(message));
