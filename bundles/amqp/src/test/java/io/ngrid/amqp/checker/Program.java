@@ -172,16 +172,17 @@ final class Program {
     }
 
     private boolean isAllowed(Exception failure) {
-        if (failure instanceof JMSException && run.history.isDisturbed() && run.client.has(Difference.LOCAL_SERVER)) {
-            if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(NoQuorumException.class::isInstance)) {
-                return true;
-            }
-        }
+        boolean hasGivenUp = run.client.has(Difference.LOCAL_SERVER)
+                && run.history.isDisturbed()
+                && Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(NoQuorumException.class::isInstance);
         // An open frame cannot be taken back, so an interrupted first use may end its connection.
         boolean isUnopened =
                 String.valueOf(failure.getMessage()).contains("was not opened, because its thread was interrupted");
-        return isUnopened || failure instanceof DisturbedException || run.client.has(Difference.HUNG_RECOVERY);
+        return hasGivenUp
+                || isUnopened
+                || failure instanceof DisturbedException
+                || run.client.has(Difference.HUNG_RECOVERY);
     }
 
     /** The producer needs no restart, because it replaces its connection after an exception. */

@@ -239,6 +239,12 @@ final class Proxy implements AutoCloseable {
             return String.valueOf(close.getError().getDescription()).startsWith("A transacted session");
         }
 
+        /** A server holds the client ID of an abandoned connection until the end of that connection reaches it. */
+        private boolean isClientIdHeld(Close close) {
+            return run.scenario.mishaps().shortTimeouts()
+                    && String.valueOf(close.getError()).contains("is in use by another connection");
+        }
+
         private DelayLine line(boolean toServer) {
             return toServer ? requests : answers;
         }
@@ -317,7 +323,7 @@ final class Proxy implements AutoCloseable {
                 tap.toServer(frame);
             }
             if (frame.body instanceof Close close && (!frame.toServer || close.getError() != null)) {
-                End loss = frame.toServer ? leftByClient() : unplanned();
+                End loss = frame.toServer ? leftByClient() : isClientIdHeld(close) ? End.CUT : unplanned();
                 end(
                         close.getError() == null ? End.CLOSED : isRepair(close) ? End.UNPROVOKED : loss,
                         close.getError() == null ? "" : frame.toString());

@@ -247,13 +247,17 @@ final class Rules {
     private boolean isOvertaken(Handling handling, Handling by) {
         boolean isLeftOver = (handling.transfer.wire.isUnreliable() || mayBeStale(handling) || isOverdue(handling))
                 && handling.transfer.number < by.transfer.number;
-        // The close of its session has returned it.
-        boolean isAborted = history.abortedUnits.get() > 0
+        return !isReturnedByClose(handling, by)
+                && handling.decided > by.start
+                && handling.unit != by.unit
+                && !isLeftOver;
+    }
+
+    /** A close from another thread returns a message while the thread that has received it is still working on it. */
+    private boolean isReturnedByClose(Handling handling, Handling before) {
+        return history.abortedUnits.get() > 0
                 && handling.outcome != Outcome.DONE
-                && handling.transfer.number < by.transfer.number
-                && handling.transfer.send.transfers.stream()
-                        .anyMatch(each -> each.number > handling.transfer.number && each.number < by.transfer.number);
-        return !isAborted && handling.decided > by.start && handling.unit != by.unit && !isLeftOver;
+                && handling.transfer.number < before.transfer.number;
     }
 
     /** Whether the application has finished a message, as far as it knows, or holds it in the same unit as the next one. */
