@@ -71,7 +71,7 @@ final class Rules {
             for (Handling repeat : send.handlings) {
                 if (follows(repeat, first) && isFinal(first)) {
                     violated(1, send + " has returned after its acknowledgement", send);
-                } else if (follows(repeat, first) && !repeat.isRedelivered) {
+                } else if (follows(repeat, first) && !repeat.isRedelivered && !mayBeOriginal(repeat, first)) {
                     violated(1, send + " is repeated without being marked as redelivered", send);
                 }
             }
@@ -79,6 +79,13 @@ final class Rules {
                 violated(1, send + " has become a dead letter although it was acknowledged", send);
             }
         }
+    }
+
+    /** After its pause, a server can send the first delivery of a message later than another server has sent the repeat. */
+    private static boolean mayBeOriginal(Handling handling, Handling other) {
+        return handling.transfer.wire.mayLoseLeases
+                && handling.transfer.wire != other.transfer.wire
+                && other.isRedelivered;
     }
 
     /** A client can still handle a transfer of a lost connection after a later one, so the order of the transfers decides. */
