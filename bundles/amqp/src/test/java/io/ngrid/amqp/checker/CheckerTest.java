@@ -37,12 +37,25 @@ class CheckerTest extends ClusterFixture {
     }
 
     @Tag("slow")
-    @Test
-    void fixedSeedsKeepTheRulesUnderEveryFault() {
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NONE", "REPEATED_PAUSES", "LOST_QUORUM"})
+    void fixedSeedsKeepTheRules(Fault fault) {
+        runFixedSeeds(fault);
+    }
+
+    /** CI has the {@link FaultExample}s for these. */
+    @Tag("full")
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "REPEATED_PAUSES", "LOST_QUORUM"})
+    void fixedSeedsKeepTheRulesUnderTheOtherFaults(Fault fault) {
+        runFixedSeeds(fault);
+    }
+
+    private void runFixedSeeds(Fault fault) {
         Checker checker = new Checker(cluster, Client.NGRID, Client.STOCK);
-        for (long batch = 0; batch < Checker.FAULTS.size(); batch++) {
-            checker.runSeeds(batch * Checker.BATCH, SEEDS_PER_FAULT);
-        }
+        checker.runSeeds((long) Checker.FAULTS.indexOf(fault) * Checker.BATCH, SEEDS_PER_FAULT);
         checker.verify();
     }
 }
