@@ -81,11 +81,9 @@ final class Rules {
         }
     }
 
-    /** After its pause, a server can send the first delivery of a message later than another server has sent the repeat. */
+    /** After its pause, a server can send the first delivery of a message after its repeat has gone to another consumer. */
     private static boolean mayBeOriginal(Handling handling, Handling other) {
-        return handling.transfer.wire.mayLoseLeases
-                && handling.transfer.wire != other.transfer.wire
-                && other.isRedelivered;
+        return handling.transfer.wire.mayLoseLeases && handling.transfer != other.transfer && other.isRedelivered;
     }
 
     /** A client can still handle a transfer of a lost connection after a later one, so the order of the transfers decides. */
