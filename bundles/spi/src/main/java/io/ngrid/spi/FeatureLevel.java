@@ -26,7 +26,8 @@ package io.ngrid.spi;
  * search</td></tr>
  *   <tr><td>11</td><td>the provenance of subscriptions; lost deliveries that cost no attempt; the outcomes of
  * the sends and commits of clients; policies, and dead letters that are sent or have expired</td></tr>
- *   <tr><td>12</td><td>atomic steps that have only expectations; a limit on dead letters, and a delay for the first retry</td></tr>
+ *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a
+ * delay for the first retry</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -134,6 +135,9 @@ public final class FeatureLevel {
 
     /** An atomic step can consist only of expectations. */
     public static final int EXPECTING_STEPS = 12;
+
+    /** The expired lease of a gateway that was only paused or cut off costs no attempt. */
+    public static final int SURVIVED_EXPIRIES = 12;
 
     /** Queues can have settings by key: a limit on dead letters, and a delay for the first retry of a client. */
     public static final int QUEUE_OPTIONS = 12;

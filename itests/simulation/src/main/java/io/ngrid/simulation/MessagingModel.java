@@ -77,6 +77,7 @@ final class MessagingModel {
         boolean hasGracePeriods = level >= FeatureLevel.DELIVERIES;
         clock.keepsNewest = level >= FeatureLevel.CLIENT_FAILOVER;
         clock.keepsStrictRetries = level >= FeatureLevel.STRICT_RETRIES;
+        clock.excusesExpiries = level >= FeatureLevel.SURVIVED_EXPIRIES;
         index = entry.index();
         epoch = entry.epoch();
         long bridged = clock.advance(entry, hasGracePeriods, timersContinue);
@@ -180,8 +181,10 @@ final class MessagingModel {
     private boolean settle(ModelQueue queue, DeliveryAction.Settling action) {
         ModelElement element = queue.leased(action.delivery());
         if (element == null) {
+            queue.calledLate(action.delivery());
             return false;
         } else if (action instanceof DeliveryAction.Nack nack) {
+            element.leaseExpired &= nack.reason().isEmpty();
             queue.nack(element, nack.counted(), nack.delayNanos());
         } else if (action instanceof DeliveryAction.Abandon abandon) {
             queue.abandon(element, abandon.cause(), abandon.delayNanos());

@@ -14,6 +14,9 @@ final class ModelClock {
     /** Whether a retry that was blocked stops a strict queue again [Q6]. */
     boolean keepsStrictRetries;
 
+    /** Whether a late call excuses an expired lease [Q45]. */
+    boolean excusesExpiries;
+
     private long now;
     private Grace leases = Grace.NONE;
     private Grace timers = Grace.NONE;

@@ -32,6 +32,9 @@ final class ModelElement {
 
     boolean forClient;
 
+    /** Whether a lease has expired since its last error, and no former holder has called since [Q45]. */
+    boolean leaseExpired;
+
     /** Whether a lease has ended. Without a counted attempt, that still distinguishes a backoff from a delay. */
     boolean returned;
 
@@ -52,6 +55,7 @@ final class ModelElement {
         copy.losses = losses;
         copy.returned = returned;
         copy.forClient = forClient;
+        copy.leaseExpired = leaseExpired;
         return copy;
     }
 

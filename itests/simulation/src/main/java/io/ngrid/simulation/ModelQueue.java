@@ -346,8 +346,21 @@ final class ModelQueue {
         }
     }
 
+    /** [Q45] */
+    void calledLate(DeliveryRef id) {
+        ModelElement element = id.created() == created ? elements.get(id.sequence()) : null;
+        if (clock.excusesExpiries && element != null && element.leaseExpired && element.losses > 0) {
+            cases.add(MessagingCase.EXPIRY_EXCUSED);
+            element.leaseExpired = false;
+            element.losses = Math.max(1, element.losses - 1);
+        }
+    }
+
     private void expireLease(ModelElement element) {
-        if (element.forClient && !element.isSuspect()) {
+        boolean isFree =
+                element.forClient && (!element.isSuspect() || (clock.excusesExpiries && !element.leaseExpired));
+        element.leaseExpired |= !isFree || clock.excusesExpiries;
+        if (isFree) {
             cases.add(MessagingCase.LEASE_OF_CLIENT_LOST);
             abandon(element, DeliveryAction.Abandon.Cause.LOST, 0);
         } else {

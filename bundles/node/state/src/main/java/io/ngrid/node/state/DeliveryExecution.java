@@ -55,10 +55,12 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private final long now;
     private final boolean keepsExpiredRetries;
     private final boolean keepsErrors;
+    private final boolean excusesExpiries;
 
     DeliveryExecution(Execution execution, int level, long now) {
         this.keepsExpiredRetries = level >= FeatureLevel.RETRY_EXPIRY;
         this.keepsErrors = level >= FeatureLevel.DIAGNOSIS;
+        this.excusesExpiries = level >= FeatureLevel.SURVIVED_EXPIRIES;
         this.execution = execution;
         this.now = now;
     }
@@ -121,7 +123,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
-            return STALE;
+            return stale(id);
         }
         execution.release(queue, id.sequence(), id.sequence());
         execution.store(queue, queue.acked(id.sequence()));
@@ -136,7 +138,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
-            return STALE;
+            return stale(id);
         }
         endAttempt(queue, id.sequence(), lease(queue, id), action.counted(), action.delayNanos(), action.reason());
         return DONE;
@@ -150,7 +152,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
-            return STALE;
+            return stale(id);
         }
         DeliveryRecord record = lease(queue, id);
         switch (action.cause()) {
@@ -183,7 +185,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
-            return STALE;
+            return stale(id);
         }
         DeliveryRecord longer = lease(queue, id).extended(Deadlines.roundUp(now + action.leaseNanos()));
         execution.store(queue, queue.withHeld(id.sequence(), longer));
@@ -195,7 +197,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
-            return STALE;
+            return stale(id);
         }
         if (queue.origin() != null) {
             endAttempt(queue, id.sequence(), lease(queue, id), true, 0, "");
@@ -209,6 +211,20 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private @Nullable QueueState leasedFrom(DeliveryRef id) {
         QueueState queue = execution.queue(id.queue());
         return queue == null || validLease(queue, id.created(), id.sequence(), id.receipt()) == null ? null : queue;
+    }
+
+    /** A late call shows that the element has not crashed the node whose lease has expired [Q45]. */
+    private Result stale(DeliveryRef id) {
+        QueueState queue = execution.queue(id.queue());
+        if (excusesExpiries && queue != null && queue.created() == id.created()) {
+            DeliveryRecord record = queue.record(id.sequence());
+            if (record != null
+                    && record.lastError().leaseExpired()
+                    && record.lastError().losses() > 0) {
+                execution.store(queue, queue.withHeld(id.sequence(), record.excused()));
+            }
+        }
+        return STALE;
     }
 
     private static DeliveryRecord lease(QueueState queue, DeliveryRef id) {
@@ -460,6 +476,12 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     private Transition expireLease(QueueState queue, long sequence, DeliveryRecord record) {
+        if (record.lastError().forClient() && excusesExpiries && keepsErrors(queue)) {
+            // [Q45] This holder may only be paused. The attempt counts for the previous one, which has not returned.
+            boolean counted =
+                    record.lastError().isSuspect() && record.lastError().leaseExpired();
+            return endAttempt(queue, sequence, record.lost().withExpiredLease(), counted, 0, "");
+        }
         if (record.lastError().forClient() && !record.lastError().isSuspect()) { // [Q45]
             return endAttempt(queue, sequence, record.lost(), false, 0, "");
         }

@@ -194,6 +194,12 @@ public record DeliveryRecord(
         return withLosses(Math.min(GatewayDelivery.SUSPECT_LOSSES, lastError.losses() + 1));
     }
 
+    /** Takes back the loss of an expired lease whose holder has survived. The element stays marked as a repeat. */
+    public DeliveryRecord excused() {
+        return with(new LastError(
+                lastError.reasonNumber(), false, Math.max(1, lastError.losses() - 1), lastError.forClient()));
+    }
+
     private DeliveryRecord withLosses(int losses) {
         return with(new LastError(lastError.reasonNumber(), lastError.leaseExpired(), losses, lastError.forClient()));
     }
