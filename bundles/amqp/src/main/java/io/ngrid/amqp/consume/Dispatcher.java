@@ -5,6 +5,7 @@ import io.ngrid.amqp.destination.Lag;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.link.ServerTime;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.NGridException;
@@ -44,7 +45,7 @@ final class Dispatcher {
     private final Outbox outbox;
     private final Following following;
     private final BooleanSupplier paused;
-    private final Pace pace;
+    private final PrefetchWindow window;
     private final IdleDrain idle;
 
     /** Completes when the latest read has been dealt with. */
@@ -83,20 +84,31 @@ final class Dispatcher {
         this.leases = leases;
         this.settler = settler;
         this.paused = paused;
-        this.pace = new Pace(
+        this.window = new PrefetchWindow(
                 client.loop(link),
                 client.dialect(),
                 leases,
+                new LocalQueue(grid, feed),
+                ServerTime.of(link.getSession(), client.loop())::nanos,
                 paced,
-                receipt -> backlog(grid.node(), receipt),
                 this::wake);
         this.idle = new IdleDrain(grid, feed, link, () -> client.loop(link).execute(this::wake));
         this.outbox = new Outbox(client, link, settler);
         this.following = new Following(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
     }
 
-    private long backlog(@Nullable GatewayNode node, long receipt) {
-        return node == null || node.lastReceipt(feed.name()) != receipt ? 0 : node.readyCount(feed.name());
+    private record LocalQueue(Grid grid, Feed feed) implements PrefetchWindow.Source {
+        @Override
+        public long readyCount() {
+            GatewayNode node = grid.node();
+            return node == null ? 0 : node.readyCount(feed.name());
+        }
+
+        @Override
+        public long lastReceipt() {
+            GatewayNode node = grid.node();
+            return node == null ? 0 : node.lastReceipt(feed.name());
+        }
     }
 
     /** Reacts to a change of the link's credit or the session's window. */
@@ -117,12 +129,12 @@ final class Dispatcher {
 
     /** Reacts to the first report about a message. */
     void onProgress(boolean stillHeld) {
-        pace.progressed(stillHeld);
+        window.reported(stillHeld);
     }
 
-    /** See {@link Pace#reportsTaking}. */
+    /** See {@link PrefetchWindow#reportsTaking}. */
     boolean reportsTaking() {
-        return pace.reportsTaking();
+        return window.reportsTaking();
     }
 
     /** Continues after the frames that have arrived together. */
@@ -154,7 +166,7 @@ final class Dispatcher {
         }
         boolean wants = outbox.isEmpty() && outbox.isOpen() && credit() > 0 && !paused.getAsBoolean();
         boolean follows = wants && leases.hasGroups() && following.isDue();
-        boolean busy = wants && !link.isDraining() && pace.isBusy();
+        boolean busy = wants && !link.isDraining() && window.isBusy();
         if (!wants || follows || link.isDraining() || (busy == competing && !hasYielded)) {
             stop.complete(null);
         }
@@ -216,7 +228,7 @@ final class Dispatcher {
     private int credit() {
         Lag lag = feed.lag();
         int backlogRoom = lag == null || link.isDraining() ? Integer.MAX_VALUE : lag.room(leases.untakenBytes());
-        return Math.min(Math.min(link.getCredit(), backlogRoom), pace.room(link.isDraining()));
+        return Math.min(Math.min(link.getCredit(), backlogRoom), window.room(link.isDraining()));
     }
 
     /** An idle consumer on any node takes an element as soon as it is ready, so one that stays has found none. */
@@ -230,8 +242,8 @@ final class Dispatcher {
                             if (failure != null || !seen) {
                                 return failure == null ? DONE : failed(failure);
                             }
-                            Future<?> pause =
-                                    client.loop().schedule(Pace.BUSY, () -> hasYielded = ended.complete(null));
+                            Future<?> pause = client.loop()
+                                    .schedule(PrefetchWindow.BUSY, () -> hasYielded = ended.complete(null));
                             return ended.whenComplete((ignored, never) -> pause.cancel(false));
                         },
                         client.loop())
@@ -252,22 +264,32 @@ final class Dispatcher {
                 drained();
             }
             CompletableFuture<?> taken = take(batch, false, max);
-            // A JMS client drains to learn whether there is a message at all.
-            if (current && pace.isPaced() && !outbox.isEmpty()) {
-                outbox.write();
-                drained();
+            if (current) {
+                endDrainWithMessage();
             }
             return taken;
         });
+    }
+
+    /** A JMS client drains only to learn whether there is a message at all, or to stop its link. */
+    private void endDrainWithMessage() {
+        if (window.isPaced() && !outbox.isEmpty()) {
+            outbox.write();
+            drained();
+        }
     }
 
     private CompletableFuture<?> follow() {
         long interruptions = leases.interruptions();
         int max = wanted();
         following.clear();
-        return handle(
-                reader.follow(leases.lastOfGroups(), max),
-                batch -> take(batch, interruptions != leases.interruptions(), max));
+        return handle(reader.follow(leases.lastOfGroups(), max), batch -> {
+            CompletableFuture<?> taken = take(batch, interruptions != leases.interruptions(), max);
+            if (link.isDraining()) {
+                endDrainWithMessage();
+            }
+            return taken;
+        });
     }
 
     private CompletableFuture<?> handle(CompletableFuture<Batch> read, Function<Batch, CompletableFuture<?>> then) {
@@ -306,17 +328,16 @@ final class Dispatcher {
     /** @param outdated whether the messages may follow one that has been returned since */
     private CompletableFuture<?> take(Batch batch, boolean outdated, int max) {
         problem = "";
+        boolean keepsOnlyOne = false;
         if (!batch.items().isEmpty()) {
             idle.interrupt();
             Delivery<byte[]> first = batch.items().get(0).delivery();
-            if (first != null) {
-                pace.received(first.id().receipt());
-            }
+            keepsOnlyOne = first != null && window.received(first.id().receipt());
         }
         CompletableFuture<?> taken = DONE;
         long bytes = 0;
         int credit = closed || outdated || paused.getAsBoolean() ? 0 : Math.min(max, link.getCredit());
-        if (leases.size() == 0 && !batch.items().isEmpty() && pace.started()) {
+        if (keepsOnlyOne) {
             credit = Math.min(1, credit);
         }
         Set<String> returnedGroups = new HashSet<>();
@@ -389,7 +410,7 @@ final class Dispatcher {
         closed = true;
         stop.complete(null);
         following.cancel();
-        pace.cancel();
+        window.cancel();
         cancelDrainTimeout();
         outbox.close();
         return reading.handle((ignored, failure) -> true);

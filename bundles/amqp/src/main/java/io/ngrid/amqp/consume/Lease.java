@@ -19,6 +19,12 @@ final class Lease {
     /** Whether the client should be told not to start it: its lease has ended in the cluster, or could not be renewed. */
     boolean revoked;
 
+    /** Whether a renewal has found that the lease has ended in the cluster. */
+    boolean ended;
+
+    /** Whether its outcome is decided, and waits only for the cluster. */
+    boolean settling;
+
     /** Whether the client has decided on it, or has reported with the state {@code received} that its application has it. */
     boolean taken;
 

@@ -26,7 +26,7 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** What one consumer holds. It renews the leases until they are settled. Use it only on the connection's loop. */
-final class Leases {
+final class Leases implements PrefetchWindow.Held {
     private static final int RENEWALS_PER_LEASE = 3;
     /** A longer lease would keep the messages of a dead node's clients for more than 15 s. */
     private static final Duration MAX_LEASE = Duration.ofSeconds(10);
@@ -58,6 +58,7 @@ final class Leases {
     private long interruptions;
     private int suspects;
     private int untaken;
+    private int settling;
     private long untakenBytes;
     private boolean renewing;
     private boolean closed;
@@ -106,6 +107,7 @@ final class Leases {
     void remove(Lease lease) {
         if (held.remove(lease)) {
             suspects -= lease.isSuspect() ? 1 : 0;
+            settling -= lease.settling ? 1 : 0;
             untaken -= lease.taken ? 0 : 1;
             untakenBytes -= lease.taken ? 0 : lease.size;
         }
@@ -188,16 +190,29 @@ final class Leases {
         lease.taken = true;
     }
 
-    /** The number of messages that may still be in the client's buffer, or on their way there. */
-    int untaken() {
+    /** Notes that a message waits only for its settlement. */
+    void settle(Lease lease) {
+        take(lease);
+        settling += !lease.settling && held.contains(lease) ? 1 : 0;
+        lease.settling = true;
+    }
+
+    @Override
+    public int untaken() {
         return untaken;
+    }
+
+    @Override
+    public int unfinished() {
+        return held.size() - settling;
     }
 
     long untakenBytes() {
         return untakenBytes;
     }
 
-    boolean hasSuspect() {
+    @Override
+    public boolean hasSuspect() {
         return suspects > 0;
     }
 
@@ -248,7 +263,8 @@ final class Leases {
     }
 
     private void renew() {
-        List<Lease> all = List.copyOf(held);
+        // Renewing an ended lease again would excuse the expiries of later holders [Q45].
+        List<Lease> all = held.stream().filter(lease -> !lease.ended).toList();
         if (all.isEmpty()) {
             renewing = false;
             cancelOverdue();
@@ -301,6 +317,7 @@ final class Leases {
 
     /** Its return must not take the later messages of its group along: if their leases have ended too, the cluster says so. */
     private void ended(Lease lease) {
+        lease.ended = true;
         lease.stale = true;
         lease.revoked = true;
         leaveGroup(lease);

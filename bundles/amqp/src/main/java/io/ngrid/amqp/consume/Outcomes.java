@@ -206,7 +206,7 @@ final class Outcomes {
             lease.withClient = false;
             var unused = how == End.LOST
                     ? lose(lease, reportsTaking ? lease.taken : lease.alone)
-                    : lease.taken ? settler.fail(lease, Duration.ZERO, FAILED_DELIVERY) : settler.release(lease);
+                    : lease.taken ? returnTogether(new Return(lease, true, FAILED_DELIVERY)) : settler.release(lease);
         }
         returnDeferred();
         return backOff();

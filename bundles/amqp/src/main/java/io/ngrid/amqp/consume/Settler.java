@@ -189,7 +189,7 @@ final class Settler {
     }
 
     private CompletableFuture<Result> add(Lease lease, Settlement settlement, boolean urgent) {
-        leases.take(lease);
+        leases.settle(lease);
         Decision decision = new Decision(lease, settlement, urgent);
         if (urgent || waiting.size() == Grid.MAX_QUICK) {
             flush();
@@ -211,8 +211,12 @@ final class Settler {
         busy = !batch.isEmpty();
         awaited &= busy;
         if (busy) {
-            attempt(batch, System.nanoTime() + client.config().lease().toNanos());
+            attempt(batch, oneLeaseFromNow());
         }
+    }
+
+    private long oneLeaseFromNow() {
+        return client.loop().nanoTime() + client.config().lease().toNanos();
     }
 
     private void attempt(List<Decision> batch, long deadline) {
@@ -241,8 +245,12 @@ final class Settler {
 
     private void attempted(List<Decision> batch, long deadline, @Nullable Throwable failure) {
         mayBeHeld = false;
-        if (failure != null && isTemporary(Grid.cause(failure)) && deadline - System.nanoTime() > 0) {
-            var unused = client.loop().schedule(RETRY, () -> attempt(batch, deadline));
+        // A client relies on its acknowledgements for as long as its connection lives.
+        long limit = client.isOpen() ? oneLeaseFromNow() : deadline;
+        if (failure != null
+                && isTemporary(Grid.cause(failure))
+                && limit - client.loop().nanoTime() > 0) {
+            var unused = client.loop().schedule(RETRY, () -> attempt(batch, limit));
             return;
         }
         if (failure != null) {

@@ -126,13 +126,17 @@ final class Claim {
     }
 
     private synchronized boolean isHopeless(ClaimTable.Entry entry) {
+        if (isShared(entry)) { // a compatible holder is still preparing the queue, which takes long on a slow cluster
+            waitingSince = OptionalLong.empty();
+            return false;
+        }
         long now = System.nanoTime();
         waitingSince = OptionalLong.of(waitingSince.orElse(now));
         long waited = now - waitingSince.getAsLong();
         entry.heartbeats().forEach(firstHeartbeats::putIfAbsent);
         boolean alive = others(entry).stream().anyMatch(claims::isHeld)
                 || !firstHeartbeats.entrySet().containsAll(entry.heartbeats().entrySet());
-        return waited > MAX_WAIT_NANOS || (alive && !isShared(entry) && waited > GRACE_NANOS);
+        return waited > MAX_WAIT_NANOS || (alive && waited > GRACE_NANOS);
     }
 
     /** Records this holder with its queue. Returns false if others hold the claim in a way that excludes it. */

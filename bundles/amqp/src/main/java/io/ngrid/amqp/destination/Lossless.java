@@ -5,6 +5,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.settings.Settings;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
 /**
@@ -22,6 +23,12 @@ final class Lossless {
         QueueSettings queue = node.queueSettings(resolved.name()).orElse(resolved);
         if (Names.isTopic(queue.name()) || Names.isTemporary(queue.name())) {
             throw new Refusal(AmqpError.NOT_ALLOWED, queue.name() + " can discard messages: name a durable queue.");
+        }
+        if (node.origin(queue.name()).isPresent() && Settings.DEAD_LETTERS_MAX.get(queue.deliveries()) != null) {
+            throw new Refusal(
+                    AmqpError.NOT_ALLOWED,
+                    "The queue " + queue.name()
+                            + " drops its oldest dead letters. Remove dead.letters.max from its source queue for the move.");
         }
         boolean bounded =
                 queue.capacity() < Long.MAX_VALUE || queue.deliveries().capacityBytes() != null;

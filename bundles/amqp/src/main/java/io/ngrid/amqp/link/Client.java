@@ -58,7 +58,7 @@ public interface Client {
     /** Ends the connection through no fault of its client, so that its messages do not count as lost. Any thread. */
     void dismiss(Refusal reason);
 
-    /** Returns whether the server has ended the connection through no fault of its client, as when it stops. */
+    /** Returns whether the connection has ended through no fault of its client, as when the server stops or has been silent. */
     boolean isDismissed();
 
     /** Returns what the user may do now. Any thread. */

@@ -10,6 +10,6 @@ public enum End {
     SESSION_ENDED,
     /** The client closed the connection. */
     CONNECTION_CLOSED,
-    /** The client had no part in it: the socket broke or fell silent, or the server ended the link or connection. */
+    /** The socket broke or fell silent, the client closed the connection with an error, or the server ended the link or connection. */
     LOST
 }

@@ -12,4 +12,9 @@ import java.util.concurrent.Future;
 public interface Loop extends Executor {
     /** Runs a task after a delay, unless the result is cancelled. */
     Future<?> schedule(Duration delay, Runnable task);
+
+    /** Returns the time of the monotonic clock on which delays are measured. */
+    default long nanoTime() {
+        return System.nanoTime();
+    }
 }

@@ -7,6 +7,7 @@ import io.ngrid.amqp.link.Dialect;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.link.ServerTime;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.transaction.HeldMessage;
 import io.ngrid.amqp.transaction.Marks;
@@ -59,6 +60,7 @@ final class ProducerLink implements LinkHandler {
     private final Receiver link;
     private final Producers producers;
     private final Credit credit;
+    private final ServerTime serverTime;
 
     /** The messages that are not answered yet, except those of transactions. */
     private final Map<Send, Lane> uncommitted = new LinkedHashMap<>();
@@ -92,6 +94,7 @@ final class ProducerLink implements LinkHandler {
         this.link = link;
         this.producers = producers;
         this.credit = new Credit(link, client.dialect());
+        this.serverTime = ServerTime.of(link.getSession(), client.loop());
     }
 
     ProducerLink open() {
@@ -167,6 +170,7 @@ final class ProducerLink implements LinkHandler {
             Send send = new Send(this, delivery, held, producers.afterCommits(session, address, destination), mark);
             Lane lane = producers.lane(session, address);
             uncommitted.put(send, lane);
+            serverTime.requested();
             lane.add(send);
             return;
         }
@@ -194,6 +198,7 @@ final class ProducerLink implements LinkHandler {
      */
     void finished(Send send, @Nullable Refusal refusal) {
         uncommitted.remove(send);
+        serverTime.answered();
         exempt = Math.min(exempt, uncommitted.size());
 
         if (refusal != null && isLateReply(send, refusal)) {

@@ -110,7 +110,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
         engine.errorHandler(failed -> failed(failed.failureCause()));
         Opening.prepare(connection, server);
         connection.openHandler(opened -> loop.run(this::opened));
-        connection.closeHandler(closed -> stop(End.CONNECTION_CLOSED));
+        connection.closeHandler(closed -> closedByClient(closed.getRemoteCondition()));
         engine.start();
     }
 
@@ -233,6 +233,18 @@ final class ServerConnection implements Client, FrameReader.Stage {
             LOG.debug("A cleanup of {} was refused", this, Printable.trace(cause));
         } else {
             server.events().failed("A cleanup of " + this + " has failed", cause);
+        }
+    }
+
+    /** A client that closes with an error has lost its connection, so it has not reported which messages its application has seen. */
+    private void closedByClient(@Nullable ErrorCondition error) {
+        if (error == null) {
+            stop(End.CONNECTION_CLOSED);
+        } else if (isOpen()) {
+            // AMQP clients report their idle timeout with this condition. Such a client has not crashed.
+            dismissed = AmqpError.RESOURCE_LIMIT_EXCEEDED.equals(error.getCondition());
+            sendClose(null);
+            stop(End.LOST);
         }
     }
 

@@ -71,9 +71,22 @@ public final class Backlog {
 
     /** Moves an open transaction to files if memory is short, because its commit could not be read otherwise. */
     void relieveConnection() {
-        if (maySpill() && !client.budget().hasRoom() && hold.hasSpareFiles()) {
+        if (memoryBytes >= MIN_SPILL_BYTES && causesShortage()) {
+            var unused = trySpill();
+        }
+    }
+
+    /** Returns whether its messages occupy memory that its connection lacks. */
+    boolean causesShortage() {
+        return memoryBytes > 0 && !client.budget().hasRoom() && !client.budget().holdsLittle();
+    }
+
+    /** Begins to move its messages to a file, however small they are. Returns false if no file can take them. */
+    boolean trySpill() {
+        if (!spilling && !spillFailed && hold.hasSpareFiles()) {
             spill();
         }
+        return spilling;
     }
 
     private boolean maySpill() {

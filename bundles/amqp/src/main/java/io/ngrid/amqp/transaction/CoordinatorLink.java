@@ -4,6 +4,7 @@ import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.link.ServerTime;
 import io.ngrid.api.ClientLink;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -130,12 +131,15 @@ final class CoordinatorLink implements LinkHandler {
         hasDischarged = true;
         Transaction transaction = transactions.discharge(id);
         discharging.add(transaction);
+        ServerTime serverTime = ServerTime.of(link.getSession(), client.loop());
+        serverTime.requested();
         CompletableFuture<@Nullable Refusal> outcome = discharge.getFail()
                 ? transaction.rollBack(Work.Cause.FAILURE).thenApply(ignored -> null)
                 : transaction.commit();
         var unused = outcome.thenAcceptAsync(
                 refusal -> {
                     discharging.remove(transaction);
+                    serverTime.answered();
                     transactions.finished();
                     if (refusal == null) {
                         answer(delivery, Accepted.getInstance());

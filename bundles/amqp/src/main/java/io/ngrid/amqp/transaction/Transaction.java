@@ -33,6 +33,9 @@ public final class Transaction {
     /** How long a commit waits for a full queue, unless {@code transaction.timeout} is shorter. */
     private static final Duration MAX_COMMIT_WAIT = Duration.ofSeconds(30);
 
+    /** A shortage of memory that lasts this long is not a burst of sends that the cluster is about to commit. */
+    private static final Duration SHORTAGE_TIMEOUT = Duration.ofSeconds(1);
+
     private final Client client;
     private final Grid grid;
     private final @Nullable Mark mark;
@@ -45,6 +48,7 @@ public final class Transaction {
     private CompletableFuture<?> undone = CompletableFuture.completedFuture(null);
     private long bytes;
     private @Nullable Future<?> timeout;
+    private @Nullable Future<?> shortage;
     private boolean committing;
     private boolean hasReturnedMessages;
     private Work.Cause cause = Work.Cause.FAILURE;
@@ -82,6 +86,7 @@ public final class Transaction {
             messages.add(message);
             backlog.add(message);
             backlog.relieveConnection();
+            watchMemory();
         }
 
         if (work.size() > NGridNode.MAX_PARTS) {
@@ -96,6 +101,24 @@ public final class Transaction {
                             () -> fail("It has held a sent message for longer than transaction.timeout, which is "
                                     + limit.toMillis() + " ms."));
         }
+    }
+
+    /** Open transactions free their memory only when they end, so they must never wait for each other's. */
+    private void watchMemory() {
+        if (shortage != null || !backlog.causesShortage()) {
+            return;
+        }
+        shortage = client.loop().schedule(SHORTAGE_TIMEOUT, () -> {
+            shortage = null;
+            if (committing) {
+                return;
+            }
+            if (backlog.causesShortage() && !backlog.trySpill()) {
+                failIfOpen(
+                        "The server has neither memory nor a temporary file for it. Commit more often, raise buffer.max, or check the server's java.io.tmpdir.");
+            }
+            watchMemory();
+        });
     }
 
     /**
