@@ -47,6 +47,11 @@ final class AmqpSource implements Source {
                         > 0) {
             throw new DoubtfulMessageException(null, AmqpMessages.IS_COMPRESSED);
         }
+        if (artemis && Counts.artemisMayDiscard(connection, name)) {
+            throw new DoubtfulMessageException(
+                    null,
+                    "may be an object or stream that Artemis fails to convert, and then discards, because the queue has no dead-letter address");
+        }
         deadLettersAtStart = artemis ? Counts.ofArtemis(connection, name, DEAD_LETTERS) : OptionalLong.empty();
         consumer = session.createConsumer(queue, artemis ? UNCOMPRESSED : null);
         link = AmqpLink.takeOverLatest(provider);

@@ -10,12 +10,22 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TextMessage;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a broker for its own count of a queue's messages. The result is empty if the broker refuses or ignores the request. */
 final class Counts {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** Selects the messages of Artemis's own JMS client, which Artemis has to convert for AMQP. */
+    private static final String FROM_CORE_CLIENT = "__AMQ_CID IS NOT NULL";
+
+    private static final Pattern OBJECT_OR_STREAM = Pattern.compile("\"type\\\\?\":[26][,}]");
+
+    /** A longer listing would burden the broker. */
+    private static final int MAX_LISTED = 10_000;
 
     private Counts() {}
 
@@ -37,25 +47,45 @@ final class Counts {
 
     /** Reads an attribute of a queue. All requests to Artemis require the permission {@code manage}. */
     static OptionalLong ofArtemis(Connection connection, String queue, String attribute) {
-        return askArtemis(connection, queue, "_AMQ_Attribute", attribute, "[]");
+        return number(askArtemis(connection, queue, "_AMQ_Attribute", attribute, "[]"));
     }
 
     static OptionalLong matchingInArtemis(Connection connection, String queue, String filter) {
-        return askArtemis(connection, queue, "_AMQ_OperationName", "countMessages", "[\"" + filter + "\"]");
+        return number(askArtemis(connection, queue, "_AMQ_OperationName", "countMessages", "[\"" + filter + "\"]"));
     }
 
-    private static OptionalLong askArtemis(
-            Connection connection, String queue, String kind, String name, String parameters) {
+    /** Whether a queue is known to lack a dead-letter address, and may have a message of a type whose conversion can fail. */
+    static boolean artemisMayDiscard(Connection connection, String queue) {
+        if (!askArtemis(connection, queue, "_AMQ_Attribute", "deadLetterAddress", "[]")
+                .matches("\\[(null|\"\")?]")) {
+            return false;
+        }
+        if (matchingInArtemis(connection, queue, FROM_CORE_CLIENT).orElse(Long.MAX_VALUE) > MAX_LISTED) {
+            return true;
+        }
+        String listing = askArtemis(
+                connection, queue, "_AMQ_OperationName", "listMessagesAsJSON", "[\"" + FROM_CORE_CLIENT + "\"]");
+        return listing.isEmpty() || OBJECT_OR_STREAM.matcher(listing).find();
+    }
+
+    private static OptionalLong number(String reply) {
+        return reply.matches("\\[\\d+]")
+                ? OptionalLong.of(Long.parseLong(reply.replaceAll("\\D", "")))
+                : OptionalLong.empty();
+    }
+
+    /** Returns the result as a JSON array, or an empty text if there is none. */
+    private static String askArtemis(Connection connection, String queue, String kind, String name, String parameters) {
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Message request = session.createTextMessage(parameters);
             request.setStringProperty("_AMQ_ResourceName", "queue." + queue.replaceFirst(".*::", ""));
             request.setStringProperty(kind, name);
             return ask(session, session.createQueue("activemq.management"), request) instanceof TextMessage reply
-                            && String.valueOf(reply.getText()).matches("\\[\\d+]")
-                    ? OptionalLong.of(Long.parseLong(reply.getText().replaceAll("\\D", "")))
-                    : OptionalLong.empty();
+                            && reply.getBooleanProperty("_AMQ_OperationSucceeded")
+                    ? Objects.requireNonNullElse(reply.getText(), "[]")
+                    : "";
         } catch (JMSException refused) {
-            return OptionalLong.empty();
+            return "";
         }
     }
 

@@ -12,6 +12,9 @@ import org.apache.qpid.jms.message.JmsMessage;
 final class QueueMove {
     private static final int BATCH_MESSAGES = 100;
 
+    /** A busy broker can need several times {@link Source#IDLE} for a large message that it still counts. */
+    private static final int MAX_IDLE_ROUNDS = 4;
+
     /** Well below NGrid's limit for a transaction. A larger message has a transaction to itself. */
     private static final int BATCH_BYTES = 1 << 20;
 
@@ -74,19 +77,31 @@ final class QueueMove {
             MessageProducer producer = openTarget(to);
             step("The old broker refuses the queue " + source, "Check its name and the permissions of BROKER_USER");
             try (Source queue = broker.open(old, from, source)) {
-                for (int count; (count = forwardBatch(queue, to, producer, ledger)) > 0; ) {
-                    commit(ledger);
-                    step("The old broker has not confirmed a batch", "Check the old broker");
-                    queue.commit();
-                    progress.add(count);
-                    step("NGrid has not confirmed a record", "Check NGrid");
-                    ledger.acknowledged();
-                }
+                OptionalLong count;
+                int idleRounds = 0;
+                do {
+                    idleRounds = moveBatches(queue, to, producer, ledger) ? 1 : idleRounds + 1;
+                    count = count(queue);
+                } while (count.orElse(0) > 0 && idleRounds < MAX_IDLE_ROUNDS);
                 step("The last check has failed", "Check both systems");
                 ledger.finish();
-                return verify(queue);
+                return verify(queue, count);
             }
         }
+    }
+
+    /** Moves messages until the old queue is idle, and returns whether there were any. */
+    private boolean moveBatches(Source queue, Session to, MessageProducer producer, Ledger ledger) throws JMSException {
+        boolean any = false;
+        for (int count; (count = forwardBatch(queue, to, producer, ledger)) > 0; any = true) {
+            commit(ledger);
+            step("The old broker has not confirmed a batch", "Check the old broker");
+            queue.commit();
+            progress.add(count);
+            step("NGrid has not confirmed a record", "Check NGrid");
+            ledger.acknowledged();
+        }
+        return any;
     }
 
     private MessageProducer openTarget(Session to) throws JMSException {
@@ -108,11 +123,13 @@ final class QueueMove {
         return to.createProducer(to.createQueue(address));
     }
 
-    private String verify(Source queue) throws JMSException {
+    private OptionalLong count(Source queue) throws JMSException {
         step("The last check has failed", "Check the old broker's log or read with " + broker.otherForm());
         // The count of Artemis becomes negative after a failed conversion.
-        OptionalLong count =
-                queue.count().stream().filter(messages -> messages >= 0).findAny();
+        return queue.count().stream().filter(messages -> messages >= 0).findAny();
+    }
+
+    private String verify(Source queue, OptionalLong count) throws JMSException {
         if (count.isPresent() ? count.getAsLong() != 0 : queue.showsMessages()) {
             step(
                     "The old queue is not empty",

@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.activemq.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +100,8 @@ class ActiveMqComparisonTest {
     private Broker startActiveMq(Path directory) throws Exception {
         OldBroker broker = OldBroker.activeMq(directory);
         resources.add(0, broker);
-        return new Broker(broker.factory(), queue -> "ActiveMQ.DLQ");
+        return new Broker(
+                new ActiveMQConnectionFactory("tcp://127.0.0.1:" + broker.ownPort()), queue -> "ActiveMQ.DLQ");
     }
 
     private Broker startNGrid(Path directory) throws IOException {

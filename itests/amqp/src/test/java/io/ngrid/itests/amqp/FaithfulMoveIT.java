@@ -52,7 +52,7 @@ class FaithfulMoveIT {
     private static Endpoints cluster;
     private static Map<String, OldBroker> brokers;
 
-    private final String queue = "queue-" + UUID.randomUUID();
+    private final String queue = OldBroker.GUARDED + UUID.randomUUID();
 
     @BeforeAll
     static void start() throws Exception {
@@ -415,6 +415,17 @@ class FaithfulMoveIT {
         own(broker).run(0, "DLQ::DLQ." + guarded + "=" + queue);
         String body = original.substring(0, original.indexOf(", {"));
         assertThat(copies(queue)).singleElement().asString().startsWith(body);
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @FieldSource("REMOVED_BY_ARTEMIS")
+    void amqpRequestsNothingThatArtemisMightDiscard(String sample) throws Exception {
+        OldBroker broker = brokers.get(ARTEMIS);
+        String unguarded = OldBroker.FRAGILE + queue;
+        Samples.send(broker.factory(), unguarded, sample);
+        assertThat(amqp(broker).run(1, unguarded)).contains("no dead-letter address", "--client");
+        assertThat(broker.sizes().of(unguarded)).isOne();
     }
 
     /** Leaves the first batch in both systems. A run commits twice in NGrid before that batch. */

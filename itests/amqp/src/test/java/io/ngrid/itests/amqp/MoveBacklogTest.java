@@ -78,7 +78,7 @@ class MoveBacklogTest {
 
     @Test
     void movesFromArtemis() throws Exception {
-        moveWithKills(artemis, "from.artemis");
+        moveWithKills(artemis, OldBroker.GUARDED + "from.artemis");
     }
 
     /** A run commits twice in NGrid when it starts, and then before and after each commit in the old broker. */
