@@ -1,5 +1,8 @@
 package io.ngrid.jms;
 
+import io.ngrid.jms.provider.Closes;
+import io.ngrid.jms.provider.ClosingProxy;
+import io.ngrid.jms.provider.NGridProvider;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -8,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.qpid.jms.JmsConnection;
+import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 import org.messaginghub.pooled.jms.JmsPoolConnection;
 import org.messaginghub.pooled.jms.JmsPoolSession;
@@ -20,7 +24,7 @@ final class LentConnection extends JmsPoolConnection {
 
     private final ConnectionPool pool;
     private final AtomicBoolean returned = new AtomicBoolean();
-    private final Map<JmsPoolSession, Session> singleUse = new ConcurrentHashMap<>();
+    private final Map<JmsPoolSession, JmsSession> singleUse = new ConcurrentHashMap<>();
     private volatile SessionCache cache;
     private volatile boolean used;
     private volatile boolean identified;
@@ -34,6 +38,10 @@ final class LentConnection extends JmsPoolConnection {
 
     JmsConnection real() {
         return cache.real();
+    }
+
+    NGridProvider provider() {
+        return cache.provider();
     }
 
     /** Records a use that has not passed through this object. */
@@ -79,7 +87,7 @@ final class LentConnection extends JmsPoolConnection {
     @Override
     public void stop() throws JMSException {
         checkClosed();
-        cache.real().stop();
+        provider().closes().stop(cache.real()::stop);
     }
 
     @Override
@@ -104,20 +112,26 @@ final class LentConnection extends JmsPoolConnection {
             // The session cache wraps all failures, even a refused login.
             throw e.getCause() instanceof JMSException cause ? cause : e;
         }
+        JmsSession real = (JmsSession) session.getInternalSession();
         if (!transacted && mode != Session.AUTO_ACKNOWLEDGE) {
-            singleUse.put(session, session.getInternalSession());
+            singleUse.put(session, real);
         }
-        return session;
+        AtomicBoolean released = new AtomicBoolean();
+        return ClosingProxy.of(session, real, provider(), () -> {
+            if (!returned.get() && !released.getAndSet(true)) { // otherwise the real session may have its next user
+                provider().closes().release(real, session::close);
+            }
+        });
     }
 
     /** A cached session would keep its unacknowledged messages, and its next user would acknowledge them unseen. */
     @Override
     public void onSessionClosed(JmsPoolSession session) {
         super.onSessionClosed(session);
-        Session real = singleUse.remove(session);
+        JmsSession real = singleUse.remove(session);
         if (real != null) {
             try {
-                real.close();
+                provider().closes().close(real);
             } catch (JMSException e) {
                 LOG.debug("a session failed to close", e);
             }
@@ -126,17 +140,27 @@ final class LentConnection extends JmsPoolConnection {
 
     @Override
     public void close() throws JMSException {
-        if (returned.get()) {
-            return;
+        if (!returned.get()) {
+            Closes.checkNotInListener(cache.real());
+            closeOnce();
         }
-        // Waits for the listeners. Like the close of a real connection, it fails if one of them is the caller.
-        if (cache.isUsable() && cache.real().isStarted()) {
-            stopUnlessFailed();
-        }
-        if (returned.compareAndSet(false, true)) {
-            super.close();
+    }
+
+    /** The lock keeps a second caller from stopping the listeners of the connection's next user. */
+    private void closeOnce() throws JMSException {
+        synchronized (returned) {
+            if (returned.get()) {
+                return;
+            }
+            provider().closes().release(cache.real(), () -> {
+                if (cache.isUsable() && cache.real().isStarted()) {
+                    stopUnlessFailed();
+                }
+                returned.set(true);
+                super.close();
+            });
             try {
-                cache.confirmSends();
+                provider().confirmSends();
             } finally {
                 if (identified) {
                     pool.discard(cache);

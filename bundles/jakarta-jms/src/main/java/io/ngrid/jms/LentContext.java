@@ -1,6 +1,6 @@
 package io.ngrid.jms;
 
-import io.ngrid.jms.provider.ContextListeners;
+import io.ngrid.jms.provider.ClosingProxy;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class LentContext implements InvocationHandler {
     private final LentConnection lent;
     private final AtomicInteger sharers;
-    private final ContextListeners listeners = new ContextListeners();
+
     private volatile JMSContext real;
     private volatile boolean closed;
 
@@ -37,7 +37,7 @@ final class LentContext implements InvocationHandler {
 
     /** The parent is never closed, so closing the result closes only its session. */
     private static JMSContext open(LentConnection lent, int mode) {
-        return new JmsContext(lent.real(), mode).createContext(mode);
+        return ClosingProxy.of(new JmsContext(lent.real(), mode).createContext(mode), lent.provider());
     }
 
     private JMSContext proxy() {
@@ -56,7 +56,7 @@ final class LentContext implements InvocationHandler {
         }
         try {
             switch (name) {
-                case "close" -> listeners.close(this::close);
+                case "close" -> close();
                 case "setClientID" -> identify((String) arguments[0]);
                 case "getClientID" -> {
                     return lent.getClientID();
@@ -82,7 +82,7 @@ final class LentContext implements InvocationHandler {
             lent.markUsed();
         }
         Object result = method.invoke(real, arguments);
-        listeners.observe(result);
+
         if (result instanceof TemporaryQueue queue) {
             lent.onTemporaryQueueCreate(queue);
         } else if (result instanceof TemporaryTopic topic) {
@@ -100,9 +100,13 @@ final class LentContext implements InvocationHandler {
         real = next;
     }
 
-    private synchronized void close() {
+    private void close() {
+        real.close();
+        releaseConnection();
+    }
+
+    private synchronized void releaseConnection() {
         if (!closed) {
-            real.close();
             closed = true;
             if (sharers.decrementAndGet() == 0) {
                 try {

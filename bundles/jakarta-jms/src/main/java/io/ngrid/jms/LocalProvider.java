@@ -6,6 +6,7 @@ import io.ngrid.jms.provider.NGridProvider;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
@@ -24,12 +25,16 @@ final class LocalProvider extends NGridProvider {
 
     private static final int ATTEMPTS_DURING_RESTART = (int) (LocalServer.WAIT.toMillis() / RETRY_MILLIS);
 
+    /** The bundle does not contain Netty's native transports. */
+    private static final Map<String, String> OPTIONS =
+            Map.of("transport.useEpoll", "false", "transport.useKQueue", "false", "amqp.saslMechanisms", "PLAIN");
+
     private final LocalServer server;
     private final BundleWrites writes;
     private final @Nullable ClassLoader application;
 
     LocalProvider(LocalServer server, @Nullable ClassLoader application, BundleWrites writes) {
-        super(List.of(), Map.of());
+        super(List.of(), OPTIONS, new ConcurrentHashMap<>());
         this.server = server;
         this.writes = writes;
         this.application = application;

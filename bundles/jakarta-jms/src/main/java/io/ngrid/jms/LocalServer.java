@@ -33,9 +33,8 @@ final class LocalServer {
         String[] credential = login.getUserInfo().split(":", 2);
         user = credential[0];
         password = credential[1];
-        // The bundle does not contain Netty's native transports.
-        URI current = URI.create("amqp://" + login.getHost() + ":" + login.getPort()
-                + "?transport.useEpoll=false&transport.useKQueue=false&amqp.saslMechanisms=PLAIN");
+
+        URI current = URI.create("amqp://" + login.getHost() + ":" + login.getPort());
         address = current;
         providers.forEach(provider -> provider.add(current));
         notifyAll();

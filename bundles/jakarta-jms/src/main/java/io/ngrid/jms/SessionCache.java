@@ -33,9 +33,20 @@ final class SessionCache extends PooledConnection {
         return real;
     }
 
-    /** See {@link NGridProvider#confirmSends}. */
-    void confirmSends() throws JMSException {
-        provider.confirmSends();
+    NGridProvider provider() {
+        return provider;
+    }
+
+    @Override
+    @SuppressWarnings(
+            "UnsynchronizedOverridesSynchronized") // the superclass's method runs on another thread, which takes the
+    // lock
+    public void close() {
+        try {
+            provider.closes().close(real, super::close);
+        } catch (JMSException withinListener) {
+            super.close();
+        }
     }
 
     Login login() {

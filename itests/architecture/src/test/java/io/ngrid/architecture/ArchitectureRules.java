@@ -65,6 +65,7 @@ record ArchitectureRules(String base) {
             "amqp.server.AmqpServers",
             "spi.view.TextOperations",
             "jms.client.NGridConnectionFactory",
+            "jms.client.NGridInitialContextFactory",
             "json.JsonCodecs",
             "node.NGridBackups",
             "node.NGridNodes",

@@ -362,7 +362,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
-    void aSessionThatClosesDuringAFailoverEndsItsListenersCalls() throws Exception {
+    void aSessionThatClosesDuringAFailoverRollsItsListenersTransactionBack() throws Exception {
         queue().add("job");
         CountDownLatch working = new CountDownLatch(1);
         CompletableFuture<Boolean> reconnected = new CompletableFuture<>();
@@ -384,14 +384,15 @@ class FactoryTest extends LinksFixture {
                 session.close();
                 return true;
             });
-            new Thread(closing).start();
-            await().until(() -> catchThrowable(session::getTransacted) != null);
+            Thread closer = new Thread(closing);
+            closer.start();
+            await().until(() -> closer.getState() == Thread.State.WAITING);
 
             network.cutAfterPendingBytes(connection);
             connection.createSession().close();
             reconnected.complete(true);
 
-            assertThat(outcome.get(HANG, TimeUnit.MILLISECONDS)).isInstanceOf(JMSException.class);
+            assertThat(outcome.get(HANG, TimeUnit.MILLISECONDS)).isInstanceOf(TransactionRolledBackException.class);
             closing.get(HANG, TimeUnit.MILLISECONDS);
             assertThat(network.connections()).isEqualTo(2);
         }
@@ -401,7 +402,7 @@ class FactoryTest extends LinksFixture {
     @Tag("slow")
     void withoutAServerAReceiveKeepsItsTimeoutAndACloseEndsAWaitingSend() throws Exception {
         Cutter network = new Cutter(cluster.server(1).port());
-        Connection connection = cluster.ngrid(network.uri() + "?failover.maxReconnectDelay=10");
+        Connection connection = cluster.ngrid(network.uri() + "?jms.closeTimeout=200");
         MessageConsumer consumer = consumer(connection.createSession());
         queue(name + "-jobs", settings -> settings).add("job");
         Session listening = connection.createSession();
@@ -461,6 +462,7 @@ class FactoryTest extends LinksFixture {
         Session trusting = open(Session.AUTO_ACKNOWLEDGE, "jms.deserializationPolicy.allowList=java.io");
         Message letter = next(trusting.createConsumer(trusting.createQueue(name + ".dlq")));
         assertThat(((ObjectMessage) letter).getObject()).isEqualTo(new File("refused"));
+        assertThat(letter.getStringProperty("NGRID_DEAD_REASON")).contains("java.io.File");
     }
 
     @ParameterizedTest
@@ -575,6 +577,30 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
+    void receivesValuesThatAreNestedAsDeeplyAsTheServerAllows() throws Exception {
+        Object nested = "core";
+        for (int level = 0; level < 95; level++) {
+            nested = List.of(nested);
+        }
+        cluster.proton(1)
+                .openSender(name)
+                .send(org.apache.qpid.protonj2.client.Message.create(nested))
+                .awaitAccepted();
+        assertThat(next(consumer(open(Session.AUTO_ACKNOWLEDGE))).getBody(Object.class))
+                .isEqualTo(nested);
+    }
+
+    @Test
+    void aBacklogIsNotMovedToDeadLettersWithALimit() throws Exception {
+        queue(settings -> settings.with(DeliverySettings.UNSET.withOption("dead.letters.max", "5")));
+        Session session = open(Session.AUTO_ACKNOWLEDGE);
+        session.createProducer(session.createQueue("ngrid.amqp.lossless." + name))
+                .close();
+        assertThatThrownBy(() -> session.createProducer(session.createQueue("ngrid.amqp.lossless." + name + ".dlq")))
+                .hasMessageContaining("dead.letters.max");
+    }
+
+    @Test
     void aContextTakesItsLoginFromTheOptions() {
         String addresses = " " + cluster.uri(1) + ", " + cluster.uri(1) + "?jms.username=" + AmqpCluster.USER
                 + "&jms.password=" + AmqpCluster.PASSWORD;
@@ -595,6 +621,10 @@ class FactoryTest extends LinksFixture {
         amqp://a?jms.forceSyncSend=secret | jms.forceSyncSend
         amqp://a?jms.pasword=secret       | jms.pasword
         amqp://a?failover.delay=1         | failover.delay
+            amqp://a?transport.pasword=secret | transport.pasword
+            amqp://a?jms.password:secret      | jms.password
+            amqp://a?jms.password=my&secret   | write & as %26
+            amqp://shop_ngrid_1               | underscores
         amqp://a?password=secret          | does not start with
         amqp://a?jms.password=secret%     | URL-encoded
         """)

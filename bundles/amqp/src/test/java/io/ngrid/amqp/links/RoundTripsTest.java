@@ -204,4 +204,16 @@ class RoundTripsTest extends LinksFixture {
         assertThatThrownBy(() -> producer.send(session.createMapMessage())).isInstanceOf(JMSException.class);
         assertThat(cluster.node(1).queue(name, Codecs.string())).containsExactly("text");
     }
+
+    @Test
+    void aRollbackInAGroupDoesNotLeaseItsBacklog() throws Exception {
+        offerToGroup(queue(), "g", numbers(0, 150));
+        Session session = cluster.ngrid(cluster.uri(1)).createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = consumer(session);
+        next(consumer);
+        long before = status().disk().fsyncs();
+        session.rollback();
+        assertThat(status().disk().fsyncs() - before).isLessThan(20);
+        assertThat(receive(consumer, 3)).isEqualTo(numbers(0, 3));
+    }
 }

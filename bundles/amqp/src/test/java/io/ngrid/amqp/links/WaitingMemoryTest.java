@@ -18,6 +18,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import jakarta.jms.TransactionRolledBackException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The limits on messages that wait for a full queue. */
 @Tag("slow")
@@ -206,6 +209,30 @@ class WaitingMemoryTest extends LinksFixture {
             sessions.get(i).commit();
             assertThat(large(i).equals(queue.poll())).isTrue();
         }
+    }
+
+    @Test
+    void withoutTemporaryFilesTransactionsFailInsteadOfWaitingForEachOther(@TempDir Path directory) throws Exception {
+        DistributedQueue<String> queue = queue();
+        Connection connection = cluster.ngrid(cluster.uri(1));
+        List<Session> sessions = new ArrayList<>();
+        String usable = System.setProperty(
+                "java.io.tmpdir", directory.resolve("missing").toString());
+        try {
+            for (int i = 0; i < 4; i++) {
+                Session session = connection.createSession(Session.SESSION_TRANSACTED);
+                sessions.add(session);
+                background(() -> send(session, producer(session), List.of(large(0))))
+                        .get(HANG, TimeUnit.MILLISECONDS);
+            }
+        } finally {
+            System.setProperty("java.io.tmpdir", usable);
+        }
+        assertThatThrownBy(sessions.get(1)::commit)
+                .isInstanceOf(TransactionRolledBackException.class)
+                .hasMessageContaining("java.io.tmpdir");
+        sessions.get(0).commit();
+        assertThat(queue.size()).isEqualTo(1);
     }
 
     private DistributedQueue<String> fullQueue(String queue) {

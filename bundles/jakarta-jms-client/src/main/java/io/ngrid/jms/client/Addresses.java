@@ -1,16 +1,16 @@
 package io.ngrid.jms.client;
 
 import io.ngrid.jms.provider.NGridProvider;
+import io.ngrid.jms.provider.ServerOptions;
 import io.ngrid.jms.provider.SingleUseFactory;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.qpid.jms.JmsConnectionFactory;
+import org.apache.qpid.jms.policy.JmsDefaultDeserializationPolicy;
 import org.apache.qpid.jms.util.PropertyUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -38,23 +38,41 @@ record Addresses(List<URI> servers, Map<String, String> jms, Map<String, String>
         jms.putAll(SingleUseFactory.DEFAULTS);
         // With these, a client leaves a frozen node, and skips it, within 15 s. Proton can take twice its idle timeout.
         jms.put("connectTimeout", "5000");
-        Map<String, String> server = new TreeMap<>(
-                Map.of("amqp.idleTimeout", "6000", "transport.useEpoll", "false", "transport.useKQueue", "false"));
+        Map<String, String> server = new TreeMap<>(Map.of(
+                "amqp.idleTimeout",
+                "6000",
+                "transport.connectTimeout",
+                "5000",
+                "transport.useEpoll",
+                "false",
+                "transport.useKQueue",
+                "false"));
         Map<String, String> failover =
                 new TreeMap<>(Map.of("maxReconnectDelay", "500", "startupMaxReconnectAttempts", "10"));
-        options(parts.length == 2 ? parts[1] : "").forEach((key, value) -> {
+        // As in Qpid JMS, the system property applies unless the option is set.
+        String allowed = System.getProperty(JmsDefaultDeserializationPolicy.ALLOWLIST_PROPERTY);
+        if (allowed != null) {
+            jms.merge("deserializationPolicy.allowList", allowed, (defaults, more) -> defaults + "," + more);
+        }
+        String query = parts.length == 2 ? parts[1] : "";
+        options(query).forEach((key, value) -> {
+            Object serverOption = ServerOptions.probe(key);
             if (key.startsWith("jms.")) {
                 jms.put(checked(new JmsConnectionFactory(), key, value), value);
             } else if (key.startsWith("failover.")) {
-                NGridProvider probe = new NGridProvider(List.of(), Map.of()); // it starts no thread until it is used
-                failover.put(checked(probe, key, value), value);
-            } else if (key.startsWith("amqp.") || key.startsWith("transport.")) {
+                // A provider starts no thread until it is used.
+                failover.put(checked(new NGridProvider(List.of(), Map.of(), Map.of()), key, value), value);
+            } else if (serverOption != null) {
+                var unused = checked(serverOption, key, value);
                 server.put(key, value);
             } else {
-                throw new IllegalArgumentException(
-                        "The option " + key + " does not start with jms., failover., amqp. or transport.");
+                boolean mayBeSecret = query.toLowerCase(Locale.ROOT).contains("password");
+                throw new IllegalArgumentException((mayBeSecret ? "An option" : "The option " + key)
+                        + " does not start with jms., failover., amqp. or transport. Within a value, write & as %26.");
             }
         });
+        jms.replaceAll(
+                (name, value) -> name.startsWith("deserializationPolicy.") ? value.replaceAll("\\s", "") : value);
         return new Addresses(servers, jms, failover, server);
     }
 
@@ -63,7 +81,13 @@ record Addresses(List<URI> servers, Map<String, String> jms, Map<String, String>
             throw new IllegalArgumentException(
                     "The addresses of NGrid are invalid. " + FORM + " Pass the user and password as arguments.");
         }
-        return URI.create(address.strip().replaceFirst("/$", ""));
+        URI server = URI.create(address.strip().replaceFirst("/$", ""));
+        if (server.getHost() == null) {
+            throw new IllegalArgumentException(
+                    "The host of " + server
+                            + " is no valid DNS name, which has only letters, digits, hyphens and dots, and no underscores. Use an alias of the host, or its IP address.");
+        }
+        return server;
     }
 
     private static Map<String, String> options(String query) {
@@ -80,7 +104,8 @@ record Addresses(List<URI> servers, Map<String, String> jms, Map<String, String>
         if (value == null
                 || !PropertyUtil.setProperty(target, name, value)
                 || (isFlag(target, name) && !value.matches("(?i)true|false"))) {
-            throw new IllegalArgumentException("Qpid JMS has no option " + key + ", or refuses its value");
+            throw new IllegalArgumentException(
+                    "Qpid JMS has no option " + key.replaceFirst("(?is)(password).*", "$1") + ", or refuses its value");
         }
         return name;
     }
@@ -88,21 +113,6 @@ record Addresses(List<URI> servers, Map<String, String> jms, Map<String, String>
     private static boolean isFlag(Object target, String name) {
         return Arrays.stream(target.getClass().getMethods())
                 .anyMatch(method -> method.getName().equalsIgnoreCase("is" + name));
-    }
-
-    /** @param latest the position of the server that has last accepted a connection. Starting there avoids a timeout for a frozen one. */
-    NGridProvider newProvider(AtomicInteger latest) {
-        List<URI> rotated = new ArrayList<>(servers);
-        Collections.rotate(rotated, -latest.get());
-        NGridProvider provider = new NGridProvider(rotated, server) {
-            @Override
-            protected void connected(URI address) {
-                latest.set(Math.max(
-                        0, servers.stream().map(URI::getAuthority).toList().indexOf(address.getAuthority())));
-            }
-        };
-        PropertyUtil.setProperties(provider, failover);
-        return provider;
     }
 
     @Override

@@ -1,15 +1,23 @@
 package io.ngrid.jms.client;
 
+import io.ngrid.jms.provider.ClosingProxy;
 import io.ngrid.jms.provider.NGridProvider;
 import io.ngrid.jms.provider.SingleUseFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
+import java.util.Objects;
+import javax.naming.Reference;
+import javax.naming.Referenceable;
+import org.apache.qpid.jms.JmsConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,19 +26,40 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * ConnectionFactory factory = new NGridConnectionFactory("amqp://a,amqp://b", "shop", password);
  * }</pre>
+ *
+ * <p>It is also a bean, and can be stored in JNDI. Its serialized form and its reference contain the password.
  */
-public final class NGridConnectionFactory implements QueueConnectionFactory, TopicConnectionFactory {
-    /** The {@linkplain JMSException#getErrorCode error code} of a commit of which either all or nothing has taken effect. */
+public final class NGridConnectionFactory
+        implements QueueConnectionFactory, TopicConnectionFactory, Serializable, Referenceable {
+    /** The {@linkplain JMSException#getErrorCode error code} of a send or commit of which either all or nothing has taken effect. */
     public static final String OUTCOME_UNKNOWN = NGridProvider.OUTCOME_UNKNOWN;
+
+    private static final String NO_ADDRESSES =
+            "The connection factory of NGrid has no addresses. Set its property addresses, as in amqp://node-1:5672,amqp://node-2:5672.";
+
+    private static final long serialVersionUID = 1;
 
     private interface Opener {
         Connection open(SingleUseFactory factory) throws JMSException;
     }
 
-    private final Addresses addresses;
-    private final AtomicInteger latestServer = new AtomicInteger();
-    private final @Nullable String user;
-    private final @Nullable String password;
+    /** The addresses with their options. */
+    private volatile @Nullable String addresses;
+
+    /** The default user. */
+    private volatile @Nullable String user;
+
+    /** The default user's password. */
+    private volatile @Nullable String password;
+
+    private transient volatile @Nullable Servers servers;
+
+    /**
+     * Creates a factory for a container that sets its properties. It needs {@link #setAddresses} before its first use.
+     *
+     * @since 1.9
+     */
+    public NGridConnectionFactory() {}
 
     /**
      * Creates a factory for callers that pass their own user and password, or set the options {@code jms.username} and {@code jms.password}.
@@ -51,14 +80,105 @@ public final class NGridConnectionFactory implements QueueConnectionFactory, Top
      * @throws IllegalArgumentException if an address or option is invalid
      */
     public NGridConnectionFactory(String addresses, @Nullable String user, @Nullable String password) {
-        this.addresses = Addresses.parse(addresses);
-        this.user = user != null ? user : this.addresses.jms().get("username");
-        this.password = user != null ? password : this.addresses.jms().get("password");
+        setAddresses(addresses);
+        this.user = user;
+        this.password = password;
+    }
+
+    /**
+     * Returns the addresses as they were set.
+     *
+     * @return the addresses with their options, or null
+     * @since 1.9
+     */
+    public @Nullable String getAddresses() {
+        return addresses;
+    }
+
+    /**
+     * Sets the servers of later connections. After a change, {@link #isConnected} counts only those.
+     *
+     * @param addresses as for {@link #NGridConnectionFactory(String, String, String)}
+     * @throws IllegalArgumentException if an address or option is invalid
+     * @since 1.9
+     */
+    public synchronized void setAddresses(String addresses) {
+        if (servers == null || !Objects.equals(this.addresses, addresses)) {
+            this.servers = new Servers(Addresses.parse(addresses));
+        }
+        this.addresses = addresses;
+    }
+
+    /**
+     * Returns the default user.
+     *
+     * @return the user as it was set, or null
+     * @since 1.9
+     */
+    public @Nullable String getUser() {
+        return user;
+    }
+
+    /**
+     * Sets the user of later connections that name none.
+     *
+     * @param user null for the option {@code jms.username}
+     * @since 1.9
+     */
+    public void setUser(@Nullable String user) {
+        this.user = user;
+    }
+
+    /**
+     * Sets the default user's password. It has no getter, because management tools display the properties of beans.
+     *
+     * @param password null for the option {@code jms.password}
+     * @since 1.9
+     */
+    public void setPassword(@Nullable String password) {
+        this.password = password;
+    }
+
+    /**
+     * Returns whether one of this factory's connections currently has a node. A connection counts from its first use until it is
+     * closed, except while it reconnects. This method does not block.
+     *
+     * @return false also if the factory has no such connection
+     * @since 1.9
+     */
+    public boolean isConnected() {
+        Servers current = servers;
+        return current != null && current.isConnected();
+    }
+
+    @Override
+    public Reference getReference() {
+        return NGridObjectFactory.reference(addresses, user, password);
+    }
+
+    private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+        in.defaultReadObject();
+        if (addresses != null) {
+            setAddresses(addresses);
+        }
+    }
+
+    private @Nullable String defaultUser() {
+        return user != null ? user : option("username");
+    }
+
+    private @Nullable String defaultPassword() {
+        return password != null ? password : option("password");
+    }
+
+    private @Nullable String option(String name) {
+        Servers current = servers;
+        return current == null ? null : current.addresses.jms().get(name);
     }
 
     @Override
     public Connection createConnection() throws JMSException {
-        return createConnection(user, password);
+        return createConnection(defaultUser(), defaultPassword());
     }
 
     @Override
@@ -68,7 +188,7 @@ public final class NGridConnectionFactory implements QueueConnectionFactory, Top
 
     @Override
     public QueueConnection createQueueConnection() throws JMSException {
-        return createQueueConnection(user, password);
+        return createQueueConnection(defaultUser(), defaultPassword());
     }
 
     @Override
@@ -78,7 +198,7 @@ public final class NGridConnectionFactory implements QueueConnectionFactory, Top
 
     @Override
     public TopicConnection createTopicConnection() throws JMSException {
-        return createTopicConnection(user, password);
+        return createTopicConnection(defaultUser(), defaultPassword());
     }
 
     @Override
@@ -88,12 +208,12 @@ public final class NGridConnectionFactory implements QueueConnectionFactory, Top
 
     @Override
     public JMSContext createContext() {
-        return createContext(user, password);
+        return createContext(defaultUser(), defaultPassword());
     }
 
     @Override
     public JMSContext createContext(int mode) {
-        return createContext(user, password, mode);
+        return createContext(defaultUser(), defaultPassword(), mode);
     }
 
     @Override
@@ -103,19 +223,28 @@ public final class NGridConnectionFactory implements QueueConnectionFactory, Top
 
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int mode) {
-        NGridProvider provider = addresses.newProvider(latestServer);
-        JMSContext real = new SingleUseFactory(provider, addresses.jms()).createContext(user, password, mode);
-        return (JMSContext) Closing.proxy(real, provider, JMSContext.class);
+        Servers current = servers;
+        if (current == null) {
+            throw new JMSRuntimeException(NO_ADDRESSES);
+        }
+        NGridProvider provider = current.newProvider();
+        return ClosingProxy.of(
+                new SingleUseFactory(provider, current.addresses.jms()).createContext(user, password, mode), provider);
     }
 
     private <T extends Connection> T open(Class<T> type, Opener opener) throws JMSException {
-        NGridProvider provider = addresses.newProvider(latestServer);
-        Connection real = opener.open(new SingleUseFactory(provider, addresses.jms()));
-        return type.cast(Closing.proxy(real, provider, QueueConnection.class, TopicConnection.class));
+        Servers current = servers;
+        if (current == null) {
+            throw new JMSException(NO_ADDRESSES);
+        }
+        NGridProvider provider = current.newProvider();
+        Connection real = opener.open(new SingleUseFactory(provider, current.addresses.jms()));
+        return type.cast(ClosingProxy.of((JmsConnection) real, provider));
     }
 
     @Override
     public String toString() {
-        return "NGridConnectionFactory" + addresses;
+        Servers current = servers;
+        return "NGridConnectionFactory" + (current == null ? "[]" : current.addresses);
     }
 }

@@ -43,6 +43,15 @@ final class Acknowledgements {
         transactions.remove(session);
     }
 
+    /** Makes the commit of a session's transaction roll back. Returns false if the session is not transacted. */
+    boolean preventCommit(JmsSessionId session) {
+        Transaction transaction = transactions.get(session);
+        if (transaction != null) {
+            transaction.info().setInDoubt(true);
+        }
+        return transaction != null;
+    }
+
     void connectionLost() {
         transactions.values().forEach(transaction -> transaction.info().setInDoubt(true));
     }
@@ -62,7 +71,10 @@ final class Acknowledgements {
         } else if (message.skip == Prefetched.Skip.REVOKED) {
             buffer.settle(message, ACK_TYPE.RELEASED);
         } else if (message.skip == Prefetched.Skip.UNREADABLE) {
-            buffer.settle(message, ACK_TYPE.REJECTED);
+            buffer.reject(message);
+        } else if (message.skip == Prefetched.Skip.FAILED) {
+            buffer.take(message);
+            buffer.listenerFailed(message);
         } else if (message.isWithdrawn()) {
             isEffective = false;
         } else if (type == ACK_TYPE.DELIVERED

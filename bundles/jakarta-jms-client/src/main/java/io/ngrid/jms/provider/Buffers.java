@@ -16,10 +16,15 @@ import org.apache.qpid.jms.provider.amqp.AmqpConsumer;
 /** The {@link ConsumerBuffer}s of one physical connection. Thread-safe. */
 final class Buffers {
     final Lifetime connection = new Lifetime();
+    private final Closes closes;
     private final Map<JmsSessionId, Map<JmsConsumerId, ConsumerBuffer>> sessions = new ConcurrentHashMap<>();
 
     /** The subscription's consumer that each session has closed last. */
     private final Map<JmsSessionId, ConsumerBuffer> detaching = new ConcurrentHashMap<>();
+
+    Buffers(Closes closes) {
+        this.closes = closes;
+    }
 
     /** Whether a consumer's messages can return to the server. */
     static boolean tracks(JmsConsumerInfo consumer) {
@@ -31,7 +36,7 @@ final class Buffers {
         return sessions.computeIfAbsent(envelope.getConsumerId().getParentId(), session -> new ConcurrentHashMap<>())
                 .computeIfAbsent(
                         envelope.getConsumerId(),
-                        id -> new ConsumerBuffer((AmqpConsumer) id.getProviderHint(), connection))
+                        id -> new ConsumerBuffer((AmqpConsumer) id.getProviderHint(), connection, closes))
                 .add(envelope);
     }
 
@@ -62,6 +67,21 @@ final class Buffers {
         if (earlier != null) {
             earlier.awaitDetach();
         }
+    }
+
+    boolean hasUntaken(JmsConsumerId consumer) {
+        return of(consumer.getParentId(), Set.of(consumer)).stream().anyMatch(ConsumerBuffer::hasUntaken);
+    }
+
+    /** Blocks until the server can know of every message that a session's application has seen. Its listeners must have ended. */
+    void finishDeliveries(JmsSessionId session) {
+        awaitHandovers(session);
+        of(session).forEach(ConsumerBuffer::afterLastListener);
+    }
+
+    /** Blocks while a consumer of a session is about to pass a message to the application. */
+    void awaitHandovers(JmsSessionId session) {
+        sessions.getOrDefault(session, Map.of()).values().forEach(ConsumerBuffer::awaitHandover);
     }
 
     /** Forgets what a closed session or consumer no longer needs. */

@@ -1,6 +1,5 @@
 package io.ngrid.jms.provider;
 
-import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,7 +9,6 @@ import org.apache.qpid.jms.meta.JmsProducerInfo;
 import org.apache.qpid.jms.meta.JmsSessionId;
 import org.apache.qpid.jms.meta.JmsSessionInfo;
 import org.apache.qpid.jms.meta.JmsTransactionInfo;
-import org.apache.qpid.jms.provider.Provider;
 import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.exceptions.ProviderInvalidDestinationException;
 import org.apache.qpid.jms.provider.exceptions.ProviderTransactionRolledBackException;
@@ -25,19 +23,23 @@ final class CommitOutcomes {
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final int RECORDED_ID_BYTES = 24;
 
-    private final Provider provider;
+    private final NGridProvider provider;
     private final Lifetime lifetime;
+    private final Resources resources;
     private final AtomicLong lastSession = new AtomicLong(-1); // Qpid JMS uses -1 and the positive numbers
 
-    /** @param provider repeats a request after a failover */
-    CommitOutcomes(Provider provider, Lifetime lifetime) {
+    CommitOutcomes(NGridProvider provider, Lifetime lifetime, Resources resources) {
+        this.resources = resources;
         this.provider = provider;
         this.lifetime = lifetime;
     }
 
     /** Blocks for the cluster. Returns null if the transaction was committed, and otherwise what the application must be told. */
     @Nullable
-    ProviderException resolve(JmsTransactionInfo transaction, ProviderException failure) {
+    ProviderException resolve(JmsTransactionInfo transaction, ProviderException failure, Limit ofCommit) {
+        if (failure instanceof Limit.Reached) {
+            return unknown(String.valueOf(failure.getMessage()), failure);
+        }
         // Qpid JMS sets the context when it sends the commit, and removes the ID when the server rejects it.
         if (transaction.getId().getProviderContext() == null
                 || !(transaction.getId().getProviderHint() instanceof Binary id)) {
@@ -48,40 +50,40 @@ final class CommitOutcomes {
         }
         String address = "ngrid.amqp.outcome:"
                 + HexFormat.of().formatHex(id.getArray(), id.getArrayOffset(), id.getArrayOffset() + id.getLength());
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Limit limit = Limit.after(PATIENCE).or(ofCommit);
         while (true) {
-            ProviderException refusal = ask(transaction.getSessionId(), address, deadline);
+            ProviderException refusal = ask(transaction.getSessionId(), address, limit);
             if (refusal == null) {
                 return null;
             } else if (refusal instanceof ProviderInvalidDestinationException) {
                 return rolledBack(failure);
-            } else if (deadline - System.nanoTime() <= RETRY.toNanos()) {
-                return unknown("no node has answered within " + PATIENCE.toSeconds() + " s", failure);
-            } else if (lifetime.hasEnded()
+            } else if (refusal instanceof Limit.Reached
+                    || lifetime.hasEnded()
                     || String.valueOf(refusal.getMessage()).contains("amqp:precondition-failed")) {
                 return unknown(String.valueOf(refusal.getMessage()), failure);
             }
-            var unused = lifetime.await(RETRY, result -> {});
+            var unused = lifetime.await(Limit.after(RETRY), result -> {});
+            Limit.Reached reached = limit.check(false);
+            if (reached != null) {
+                return unknown(String.valueOf(reached.getMessage()), failure);
+            }
         }
     }
 
     /** The server opens a link to this address if the transaction was committed. */
-    private @Nullable ProviderException ask(JmsSessionId session, String address, long deadline) {
+    private @Nullable ProviderException ask(JmsSessionId session, String address, Limit limit) {
         // The application may be closing its session, which a recovery then does not restore.
         JmsSessionInfo own = new JmsSessionInfo(new JmsSessionId(session.getParentId(), lastSession.decrementAndGet()));
-        ProviderException failure = lifetime.await(until(deadline), result -> provider.create(own, result));
+        ProviderException failure =
+                lifetime.await(limit, result -> provider.startCreating(own, resources.creating(own.getId(), result)));
         if (failure != null) {
             return failure;
         }
         JmsProducerInfo link = new JmsProducerInfo(new JmsProducerId(own.getId(), 1));
         link.setDestination(new JmsQueue(address));
-        ProviderException refusal = lifetime.await(until(deadline), result -> provider.create(link, result));
-        var unused = lifetime.await(Lifetime.UNLIMITED, result -> provider.destroy(own, result));
+        ProviderException refusal = lifetime.await(limit, result -> provider.startCreating(link, result));
+        var unused = lifetime.await(Limit.NONE, result -> provider.destroy(own, result));
         return refusal;
-    }
-
-    private static Duration until(long deadline) {
-        return Duration.ofNanos(deadline - System.nanoTime());
     }
 
     private static ProviderException rolledBack(ProviderException cause) {
@@ -90,10 +92,8 @@ final class CommitOutcomes {
     }
 
     private static ProviderException unknown(String reason, ProviderException cause) {
-        String message = "The outcome of the commit is unknown, because its answer was lost and " + reason
+        String message = "The outcome of the commit is unknown, because it has no answer, and  " + reason
                 + ". Either all or none of the transaction has taken effect.";
-        JMSException thrown = new JMSException(message, NGridProvider.OUTCOME_UNKNOWN);
-        thrown.initCause(cause);
-        return new ProviderException(message, thrown); // Qpid JMS throws such a cause as it is
+        return Failures.unknown(message, cause);
     }
 }

@@ -7,21 +7,22 @@ import org.apache.qpid.jms.meta.JmsResource;
 import org.apache.qpid.jms.provider.Provider;
 import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.ProviderListener;
+import org.apache.qpid.jms.provider.exceptions.ProviderClosedException;
 import org.apache.qpid.jms.provider.exceptions.ProviderConnectionRemotelyClosedException;
 import org.apache.qpid.jms.provider.exceptions.ProviderConnectionSecurityException;
-import org.apache.qpid.jms.provider.exceptions.ProviderConnectionSecuritySaslException;
 import org.apache.qpid.jms.provider.exceptions.ProviderIOException;
 
 /** Passes the events of a {@link NGridProvider} to its JMS connection, and lets the provider act on those of a failover first. */
 record ConnectionEvents(ProviderListener connection, NGridProvider provider) implements ProviderListener {
     /** Qpid JMS reports only the symptom of the last attempt. */
     static ProviderException explained(ProviderException cause, NGridProvider provider) {
-        if (cause instanceof ProviderConnectionSecuritySaslException login && !login.isSysTempFailure()) {
+        if (Dialer.isRefusedLogin(cause)) {
             return new ProviderConnectionSecurityException(
                     "NGrid has refused the login. Pass a valid user and password to the factory or to createConnection. "
                             + cause.getMessage(),
                     cause);
         } else if (cause instanceof ProviderIOException
+                && !(cause instanceof ProviderClosedException)
                 && !(cause instanceof ProviderConnectionRemotelyClosedException)) {
             return new ProviderIOException(
                     "No address of NGrid works. Check their hosts and AMQP ports, and amqps for TLS. The last failed with: "
@@ -58,7 +59,7 @@ record ConnectionEvents(ProviderListener connection, NGridProvider provider) imp
             return recovery;
         } catch (Recovery.Failed failed) {
             // Requests that have waited for the recovery must not reach a connection that lacks their sessions.
-            provider.abandon(failed.reason);
+            provider.recoveryFailed(server.getRemoteURI(), failed.reason);
             server.close();
             throw failed.reason;
         }
@@ -87,21 +88,23 @@ record ConnectionEvents(ProviderListener connection, NGridProvider provider) imp
 
     @Override
     public void onConnectionRestored(URI server) {
-        provider.connected(server);
+        provider.opened(server);
         connection.onConnectionRestored(server);
     }
 
     @Override
     public void onConnectionEstablished(URI server) {
         provider.established();
-        provider.connected(server);
+        provider.opened(server);
         connection.onConnectionEstablished(server);
     }
 
     @Override
     public void onResourceClosed(JmsResource resource, ProviderException cause) {
-        connection.onResourceClosed(resource, cause);
-        provider.forget(resource);
+        if (!provider.detach(resource, cause)) {
+            connection.onResourceClosed(resource, cause);
+            provider.forget(resource);
+        }
     }
 
     @Override

@@ -4,10 +4,13 @@ import jakarta.jms.Session;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerId;
@@ -22,7 +25,10 @@ import org.apache.qpid.jms.provider.exceptions.ProviderExceptionSupport;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
 import org.apache.qpid.proton.amqp.UnsignedLong;
 import org.apache.qpid.proton.amqp.messaging.Received;
+import org.apache.qpid.proton.amqp.messaging.Rejected;
 import org.apache.qpid.proton.amqp.messaging.Released;
+import org.apache.qpid.proton.amqp.transport.AmqpError;
+import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.engine.Delivery;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +37,16 @@ import org.jspecify.annotations.Nullable;
  * server then takes the messages back. Thread-safe. The methods that settle block for the connection's I/O thread, unless that would protect nothing.
  */
 final class ConsumerBuffer {
+    /** A {@code receiveBody} for the wrong type never ends its handover. */
+    private static final Duration MAX_HANDOVER = Duration.ofSeconds(1);
+
     private final AmqpConsumer link;
     private final JmsConsumerInfo info;
     private final Lifetime connection;
+    private final Closes closes;
+
+    /** Complete, except from the decision to deliver a message until the consumer has reported it. */
+    private volatile CompletableFuture<?> handover = CompletableFuture.completedFuture(null);
 
     /** Held while a listener's failure is handled. */
     private final Object failing = new Object();
@@ -49,11 +62,15 @@ final class ConsumerBuffer {
     /** Whether the application has taken each message, in the order of their arrival. */
     private final Map<Prefetched, Boolean> unsettled = new LinkedHashMap<>();
 
+    /** The number of messages that have arrived since the buffer was last empty. */
+    private long burst;
+
     /** The acknowledgements that the I/O thread has not seen yet. One task and one write serve all of them. */
     private List<Runnable> pending = new ArrayList<>();
 
-    ConsumerBuffer(AmqpConsumer link, Lifetime connection) {
+    ConsumerBuffer(AmqpConsumer link, Lifetime connection, Closes closes) {
         this.link = link;
+        this.closes = closes;
         this.info = link.getResourceInfo();
         this.connection = connection;
         link.getEndpoint()
@@ -94,16 +111,21 @@ final class ConsumerBuffer {
     }
 
     /** Whether the session acknowledges each message by itself. */
-    private boolean isAutomatic() {
+    boolean isAutomatic() {
         int mode = info.getAcknowledgementMode();
         return mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE;
     }
 
     synchronized Prefetched add(JmsInboundMessageDispatch envelope) {
         Prefetched message = new Prefetched(envelope, this);
+        burst = unsettled.isEmpty() ? 1 : burst + 1;
         unsettled.put(message, false);
         ((Delivery) envelope.getProviderHint()).attachments().set(Prefetched.class, Prefetched.class, message);
         return message;
+    }
+
+    synchronized boolean hasUntaken() {
+        return unsettled.containsValue(false);
     }
 
     synchronized boolean hasTaken() {
@@ -117,6 +139,7 @@ final class ConsumerBuffer {
 
     /** Whether the consumer is closed, and its application has nothing left to acknowledge. */
     synchronized boolean isFinished() {
+
         if (info.isClosed()) {
             unsettled.values().removeIf(taken -> !taken); // the close releases them
         }
@@ -130,7 +153,7 @@ final class ConsumerBuffer {
         }
         if (isAutomatic()) {
             inListener = message;
-            ListenerWatch.install(message);
+
             acknowledgeLater(message, ACK_TYPE.DELIVERED);
             return;
         }
@@ -163,17 +186,79 @@ final class ConsumerBuffer {
         }
     }
 
+    /** Reports an {@link Error} of a listener that has just ended, because a close could overtake its {@link ListenerWatch}. */
+    void afterLastListener() {
+        synchronized (failing) {
+            if (!Objects.equals(
+                    inListener, ListenerWatch.current())) { // a listener may return its own session to a pool
+                beforeDelivery();
+            }
+        }
+    }
+
+    boolean isClosing() {
+        return closes.isClosing(info);
+    }
+
+    /** Returns whether the application may get a message. A close then waits until the consumer has reported it. */
+    boolean beginHandover() {
+        if (info.isListener()) {
+            closes.listenerStarts(info);
+        }
+        handover = new CompletableFuture<>();
+        return !isClosing();
+    }
+
+    void endHandover() {
+        handover.complete(null);
+    }
+
+    void awaitHandover() {
+        var unused = connection.await(Limit.after(MAX_HANDOVER), result -> {
+            var ignored = handover.thenRun(result::onSuccess);
+        });
+    }
+
     /** Returns false if the outcome has not reached the connection. */
     boolean settle(Prefetched message, ACK_TYPE outcome) {
+        boolean endsLargeBurst;
         synchronized (this) {
             unsettled.remove(message);
             inListener = null;
+            endsLargeBurst = unsettled.isEmpty() && burst > Math.max(2, info.getPrefetchSize() / 4);
+        }
+        if (endsLargeBurst && isAutomatic()) {
+            onIoThread(this::restoreCredit);
         }
         if (outcome == ACK_TYPE.ACCEPTED && toleratesLostAcks()) {
             acknowledgeLater(message, outcome);
             return !isLost();
         }
         return acknowledge(message, outcome);
+    }
+
+    /** Qpid JMS leaves up to half of the credit unused, which would limit each receive of a server that is slower than its consumer. */
+    private synchronized void restoreCredit(AsyncResult done) {
+        int credit = link.getEndpoint().getCredit();
+        int missing = info.getPrefetchSize() - credit - unsettled.size();
+        if (credit > 0 && missing > 0 && !link.isStopping() && !info.isClosed()) {
+            link.getEndpoint().flow(missing);
+        }
+        done.onSuccess();
+    }
+
+    /** Makes an unreadable message a dead letter whose reason names the refused class. */
+    void reject(Prefetched message) {
+        synchronized (this) {
+            unsettled.remove(message);
+        }
+        onIoThread(result -> {
+            link.acknowledge(message.original, ACK_TYPE.REJECTED);
+            Rejected explained = new Rejected();
+            explained.setError(new ErrorCondition(AmqpError.NOT_ALLOWED, message.refusal));
+            ((Delivery) message.original.getProviderHint()).disposition(explained); // the frame is not written yet
+            result.onSuccess();
+        });
     }
 
     /** The messages of a temporary destination or a non-durable subscription end with the connection, so they cannot return after a crash. */
@@ -211,13 +296,12 @@ final class ConsumerBuffer {
     }
 
     private boolean acknowledge(Prefetched message, ACK_TYPE type) {
-        return connection.await(Lifetime.UNLIMITED, result -> provider().acknowledge(message.original, type, result))
-                == null;
+        return connection.await(Limit.NONE, result -> provider().acknowledge(message.original, type, result)) == null;
     }
 
     /** Waits until the server sends no further message. */
     void stop() {
-        onIoThread(result -> {
+        onIoThread(closes.limitOrFailOver(info.getParentId()), result -> {
             stopping = result;
             if (info.isClosed()) {
                 result.onSuccess();
@@ -243,7 +327,7 @@ final class ConsumerBuffer {
 
     /** Blocks if the link has been detached, until the server has answered. */
     void awaitDetach() {
-        onIoThread(result -> {
+        onIoThread(closes.limitOrFailOver(info.getParentId()), result -> {
             if (link.isAwaitingClose()) {
                 detaching = result;
             } else {
@@ -280,8 +364,12 @@ final class ConsumerBuffer {
 
     /** A failure is ignored, because it ends the link or the connection, and that is reported to the application. */
     private void onIoThread(Lifetime.Call call) {
+        onIoThread(Limit.NONE, call);
+    }
+
+    private void onIoThread(Limit limit, Lifetime.Call call) {
         var unused = connection.await(
-                Lifetime.UNLIMITED,
+                limit,
                 result -> provider().scheduleExecuteAndPump(() -> {
                     try {
                         call.start(result);

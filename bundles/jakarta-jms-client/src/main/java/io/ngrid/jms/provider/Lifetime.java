@@ -1,6 +1,5 @@
 package io.ngrid.jms.provider;
 
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +10,6 @@ import java.util.concurrent.TimeoutException;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.exceptions.ProviderClosedException;
-import org.apache.qpid.jms.provider.exceptions.ProviderOperationTimedOutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * that long. Thread-safe.
  */
 final class Lifetime {
-    static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE / 2);
 
     /** An asynchronous operation of Qpid JMS. */
     interface Call {
@@ -57,9 +54,9 @@ final class Lifetime {
         waiting.forEach(answer -> answer.onFailure(cause));
     }
 
-    /** Blocks for a call, and returns its failure, or null. An interrupt is deferred, because the call would take effect anyway. */
+    /** Blocks for a call, and returns its failure, or null. The thread keeps its interrupt flag. */
     @Nullable
-    ProviderException await(Duration timeout, Call call) {
+    ProviderException await(Limit limit, Call call) {
         Answer answer = new Answer();
         waiting.add(answer);
         try {
@@ -67,7 +64,7 @@ final class Lifetime {
                 return end;
             }
             call.start(answer);
-            return await(answer, timeout);
+            return await(answer, limit);
         } catch (ProviderException e) {
             return e;
         } catch (RejectedExecutionException e) {
@@ -77,19 +74,18 @@ final class Lifetime {
         }
     }
 
-    private static @Nullable ProviderException await(Answer answer, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+    private static @Nullable ProviderException await(Answer answer, Limit limit) {
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    return answer.failure.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (TimeoutException | ExecutionException e) {
-                    // A completed request is not repeated after a failover.
-                    answer.onFailure(new ProviderOperationTimedOutException(
-                            "NGrid has not answered within " + timeout.toMillis() + " ms"));
+                    return answer.failure.get(limit.pollNanos(), TimeUnit.NANOSECONDS);
+                } catch (InterruptedException | TimeoutException | ExecutionException e) {
+                    interrupted |= e instanceof InterruptedException;
+                }
+                Limit.Reached reached = limit.check(interrupted);
+                if (reached != null) {
+                    answer.onFailure(reached); // a completed request is not repeated after a failover
                 }
             }
         } finally {

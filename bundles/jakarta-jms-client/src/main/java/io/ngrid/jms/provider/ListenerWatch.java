@@ -1,6 +1,9 @@
 package io.ngrid.jms.provider;
 
-/** Notices an {@link Error} of a message listener, which ends the session's thread without any call to the provider. */
+import org.apache.qpid.jms.JmsMessageConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Marks the thread of a message listener, and notices an {@link Error}, which ends that thread without any call to the provider. */
 record ListenerWatch(Prefetched message, Thread.UncaughtExceptionHandler original)
         implements Thread.UncaughtExceptionHandler {
     /** Call this on the session's thread, before its listener gets the message. */
@@ -11,9 +14,28 @@ record ListenerWatch(Prefetched message, Thread.UncaughtExceptionHandler origina
                 new ListenerWatch(message, handler instanceof ListenerWatch earlier ? earlier.original : handler));
     }
 
+    /** Returns the latest message of the current thread, or null if that thread runs no listeners. */
+    static @Nullable Prefetched current() {
+        return Thread.currentThread().getUncaughtExceptionHandler() instanceof ListenerWatch watch
+                ? watch.message
+                : null;
+    }
+
+    /** Whether the current thread runs a listener for which a close is waiting. */
+    static boolean isCallerClosing() {
+        Prefetched message = current();
+        return message != null && message.buffer.isClosing();
+    }
+
     @Override
     public void uncaughtException(Thread thread, Throwable error) {
-        original.uncaughtException(thread, error);
-        message.buffer.listenerFailed(message);
+        try {
+            original.uncaughtException(thread, error);
+        } finally {
+            message.buffer.listenerFailed(message);
+            // The task that has ended may have been responsible for all buffered messages.
+            QpidInternals.resumeListener(
+                    (JmsMessageConsumer) message.getConsumerInfo().getDispatcher());
+        }
     }
 }

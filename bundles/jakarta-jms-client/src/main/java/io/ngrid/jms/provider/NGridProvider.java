@@ -1,20 +1,17 @@
 package io.ngrid.jms.provider;
 
 import jakarta.jms.JMSException;
+import java.net.InetAddress;
 import java.net.URI;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
 import org.apache.qpid.jms.meta.JmsConsumerId;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
-import org.apache.qpid.jms.meta.JmsProducerId;
 import org.apache.qpid.jms.meta.JmsProducerInfo;
 import org.apache.qpid.jms.meta.JmsResource;
 import org.apache.qpid.jms.meta.JmsResourceId;
@@ -23,50 +20,79 @@ import org.apache.qpid.jms.meta.JmsSessionInfo;
 import org.apache.qpid.jms.meta.JmsTransactionInfo;
 import org.apache.qpid.jms.policy.JmsDefaultRedeliveryPolicy;
 import org.apache.qpid.jms.provider.AsyncResult;
+import org.apache.qpid.jms.provider.NoOpAsyncResult;
 import org.apache.qpid.jms.provider.Provider;
 import org.apache.qpid.jms.provider.ProviderConstants.ACK_TYPE;
 import org.apache.qpid.jms.provider.ProviderException;
-import org.apache.qpid.jms.provider.ProviderFuture;
-import org.apache.qpid.jms.provider.ProviderFutureFactory;
 import org.apache.qpid.jms.provider.ProviderListener;
+import org.apache.qpid.jms.provider.amqp.AmqpConsumer;
 import org.apache.qpid.jms.provider.exceptions.ProviderClosedException;
 import org.apache.qpid.jms.provider.exceptions.ProviderIOException;
+import org.apache.qpid.jms.provider.exceptions.ProviderOperationTimedOutException;
 import org.apache.qpid.jms.provider.failover.FailoverProvider;
 import org.jspecify.annotations.Nullable;
 
 /** The failover provider of Qpid JMS, with NGrid's rules for acknowledgements, transactions and sends. Thread-safe. */
 public class NGridProvider extends FailoverProvider {
-    /** The error code of a commit that may or may not have taken effect. */
+    /** The error code of a send or commit that may or may not have taken effect. */
     public static final String OUTCOME_UNKNOWN = "ngrid:outcome-unknown";
 
-    /** How often a connection that is being closed tries each server, so that a short failover does not fail its last calls. */
-    private static final int ATTEMPTS_WHILE_CLOSING = 30;
-
     private final Lifetime lifetime = new Lifetime();
-    private final CommitOutcomes outcomes = new CommitOutcomes(this, lifetime);
+
     private final PipelinedSends pipelined = new PipelinedSends();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private final Resources resources = new Resources();
+    private final CommitOutcomes outcomes = new CommitOutcomes(this, lifetime, resources);
+    private final Sends sends = new Sends(this, lifetime, resources, acknowledgements, pipelined);
+    private final Closes closes = new Closes(session -> this.buffers.finishDeliveries(session), this::failOver);
+    private final Dialer dialer;
 
-    /** Open while there is a physical connection, and after the end. */
-    private volatile CountDownLatch online = new CountDownLatch(1);
+    /** Whether a physical connection accepts the requests of consumers. */
+    private volatile boolean online;
 
-    private volatile Buffers buffers = new Buffers();
-    private volatile @Nullable JmsConnectionInfo info;
+    private volatile Buffers buffers = new Buffers(closes);
     private volatile long closeTimeout;
 
-    /** @param serverOptions added to each address */
-    public NGridProvider(List<URI> servers, Map<String, String> serverOptions) {
-        super(servers, serverOptions, ProviderFutureFactory.create(new HashMap<>()));
+    /**
+     * @param serverOptions the valid options {@code amqp.*} and {@code transport.*} of all servers
+     * @param working a thread-safe map in which the providers of a factory remember a working IP address of each server
+     */
+    public NGridProvider(List<URI> servers, Map<String, String> serverOptions, Map<URI, InetAddress> working) {
+        this(servers, new Dialer(servers.size(), serverOptions, working));
+    }
+
+    private NGridProvider(List<URI> servers, Dialer dialer) {
+        super(servers.stream().map(DialerHook::address).toList(), Map.of(), new DialerHook(dialer));
+        this.dialer = dialer;
         setAmqpOpenServerListAction("IGNORE");
+    }
+
+    /** Returns the object through which to close this provider's connection and sessions. */
+    public Closes closes() {
+        return closes;
+    }
+
+    @Override
+    public void add(URI server) {
+        super.add(DialerHook.address(server));
+    }
+
+    @Override
+    public void remove(URI server) {
+        super.remove(DialerHook.address(server));
     }
 
     @Override
     public void connect(JmsConnectionInfo connection) throws ProviderException {
-        info = connection;
         closeTimeout = connection.getCloseTimeout();
+        closes.setTimeout(closeTimeout);
+        dialer.start(connection);
         super.connect(connection);
+        ProviderException refusal = dialer.awaitLogin();
+        if (refusal != null) {
+            throw ConnectionEvents.explained(refusal, this);
+        }
     }
 
     @Override
@@ -76,23 +102,49 @@ public class NGridProvider extends FailoverProvider {
 
     @Override
     public void create(JmsResource resource, AsyncResult request) throws ProviderException {
-        if (resource instanceof JmsConnectionInfo && hasOtherServers()) {
-            try {
-                open(resource, request);
-            } catch (ProviderException e) {
-                throw ConnectionEvents.explained(e, this);
-            }
+        if (resource instanceof JmsConnectionInfo) {
+            Failures.complete(request, open(resource));
             return;
         }
-        if (resource instanceof JmsTransactionInfo transaction) {
-            acknowledgements.begun(transaction);
-        } else if (resource instanceof JmsConsumerInfo consumer && Buffers.tracks(consumer)) {
+        if (resource instanceof JmsConsumerInfo consumer && Buffers.tracks(consumer)) {
             Prefetched.enableSkipping(consumer);
             buffers.awaitName(consumer);
         } else if (resource instanceof JmsConsumerInfo consumer && consumer.isBrowser()) {
             consumer.setRedeliveryPolicy(new JmsDefaultRedeliveryPolicy()); // a limit would hide dead letters
         }
-        super.create(resource, resources.creating(resource.getId(), request));
+        Limit limit;
+        if (resource instanceof JmsTransactionInfo transaction) {
+            acknowledgements.begun(transaction);
+            limit = closes.limitOrFailOver(transaction.getSessionId());
+        } else {
+            limit = creationLimit(resource).orInterrupt(Limit.INTERRUPT_GRACE);
+        }
+        Request creation =
+                new Request(resources.creating(resource.getId(), request)::onSuccess, () -> discard(resource));
+        Failures.complete(request, creation.await(lifetime, limit, result -> startCreating(resource, result)));
+    }
+
+    private Limit creationLimit(JmsResource resource) {
+        JmsSessionId session = Resources.sessionOf(resource.getId());
+        Limit limit = closes.limit(session);
+        boolean needsSession = resource instanceof JmsProducerInfo
+                || (resource instanceof JmsConsumerInfo consumer && !consumer.isConnectionConsumer());
+        return session != null && needsSession ? limit.or(resources.untilClosed(session)) : limit;
+    }
+
+    void startCreating(JmsResource resource, AsyncResult result) throws ProviderException {
+        super.create(resource, result);
+    }
+
+    /** Closes a resource whose creator has stopped waiting for it. */
+    private void discard(JmsResource resource) {
+        try {
+            if (!(resource instanceof JmsTransactionInfo)) {
+                super.destroy(resource, NoOpAsyncResult.INSTANCE);
+            }
+        } catch (ProviderException closed) {
+            // It has ended with its connection.
+        }
     }
 
     /** Returns the cause to report when no server has opened the connection. */
@@ -106,19 +158,34 @@ public class NGridProvider extends FailoverProvider {
     }
 
     /** Qpid JMS starts its idle timeout only when the connection is open, so it would wait for a frozen node forever. */
-    private void open(JmsResource connection, AsyncResult request) throws ProviderException {
-        ProviderFuture opened = newProviderFuture();
-        super.create(connection, opened);
-        Buffers watched = buffers;
-        while (!lifetime.hasEnded() && !opened.sync(Recovery.STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-            if (watched.equals(buffers) && getRemoteURI() != null) {
-                onConnectionFailure(new ProviderIOException("NGrid has not opened the connection in time"));
+    private @Nullable ProviderException open(JmsResource connection) {
+        Limit failsOver = new Limit() {
+            private Buffers watched = buffers;
+            private Limit step = Limit.after(Recovery.STEP_TIMEOUT);
+
+            @Override
+            public @Nullable Reached check(boolean interrupted) {
+                boolean isSameAttempt = watched.equals(buffers) && getRemoteURI() != null;
+                if (isSameAttempt && step.check(interrupted) == null) {
+                    return null;
+                }
+                if (isSameAttempt && hasOtherServers()) {
+                    onConnectionFailure(new ProviderIOException("NGrid has not opened the connection in time"));
+                }
+                watched = buffers;
+                step = Limit.after(Recovery.STEP_TIMEOUT);
+                return null;
             }
-            watched = buffers;
+        };
+        ProviderException failure = lifetime.await(
+                failsOver.or(closes.limit(null)).orInterrupt(Limit.INTERRUPT_GRACE),
+                result -> super.create(connection, result));
+        if (failure instanceof Limit.Reached) { // an open frame cannot be taken back or repeated
+            failure = new ProviderException(
+                    "The connection was not opened, because " + failure.getMessage() + ". Create another one.");
+            getProviderListener().onConnectionFailure(failure);
         }
-        if (!lifetime.hasEnded()) {
-            request.onSuccess();
-        }
+        return failure == null ? null : ConnectionEvents.explained(failure, this);
     }
 
     @Override
@@ -126,12 +193,11 @@ public class NGridProvider extends FailoverProvider {
         if (resource instanceof JmsConnectionInfo) {
             pipelined.await(session -> true, closeTimeout);
             // From here on, Qpid JMS notices neither the loss of the connection nor a frozen node.
-            ProviderException unanswered =
-                    buffers.connection.await(Recovery.STEP_TIMEOUT, result -> super.destroy(resource, result));
-            if (unanswered != null) {
-                abandon(unanswered);
-            }
-            complete(request, unanswered);
+            Failures.complete(
+                    request,
+                    buffers.connection.await(
+                            closes.limitOfClose(resource).or(Limit.after(Recovery.STEP_TIMEOUT)),
+                            result -> super.destroy(resource, result)));
             return;
         }
         JmsSessionId sender = resource instanceof JmsSessionInfo session
@@ -142,21 +208,39 @@ public class NGridProvider extends FailoverProvider {
         }
         if (resource instanceof JmsSessionInfo session) {
             acknowledgements.closed(session.getId());
+        } else if (resource instanceof JmsConsumerInfo consumer) {
+            buffers.awaitHandovers(consumer.getParentId());
         }
-        ProviderException failure = unlessLost(resource.getId(), lifetime, result -> super.destroy(resource, result));
+        ProviderException failure = failureOfClose(unlessLost(
+                resource.getId(), lifetime, closes.limitOfClose(resource), result -> super.destroy(resource, result)));
         forget(resource);
         ProviderException unconfirmed = sender == null ? null : pipelined.takeFailure(sender::equals);
-        complete(request, unconfirmed != null ? unconfirmed : failure);
+        Failures.complete(request, unconfirmed != null ? unconfirmed : failure);
+    }
+
+    /** The server completes a close without its client, at the latest when the connection ends. */
+    private static @Nullable ProviderException failureOfClose(@Nullable ProviderException failure) {
+        return failure instanceof ProviderOperationTimedOutException || failure instanceof ProviderClosedException
+                ? null
+                : failure;
+    }
+
+    /** See {@link Sends#detach}. */
+    boolean detach(JmsResource resource, ProviderException cause) {
+        return sends.detach(resource, cause);
     }
 
     void forget(JmsResource closed) {
         resources.closed(closed.getId());
+        sends.forgetClosed();
+        closes.forget(closed.getId());
         buffers.closed(closed);
     }
 
     /** Blocks for a request that has nothing to do once its session or link is lost. Returns its failure, or null. */
-    private static @Nullable ProviderException unlessLost(JmsResourceId id, Lifetime limit, Lifetime.Call call) {
-        ProviderException failure = Resources.loss(id) != null ? null : limit.await(Lifetime.UNLIMITED, call);
+    private static @Nullable ProviderException unlessLost(
+            JmsResourceId id, Lifetime connection, Limit limit, Lifetime.Call call) {
+        ProviderException failure = Resources.loss(id) != null ? null : connection.await(limit, call);
         return Resources.loss(id) != null ? null : failure;
     }
 
@@ -164,8 +248,10 @@ public class NGridProvider extends FailoverProvider {
     private void whileOnline(JmsResourceId consumer, AsyncResult request, Lifetime.Call call) throws ProviderException {
         checkClosed();
         Lifetime connection = buffers.connection;
-        ProviderException failure = online.getCount() > 0 ? null : unlessLost(consumer, connection, call);
-        complete(request, connection.hasEnded() ? null : failure);
+        ProviderException failure = online
+                ? unlessLost(consumer, connection, closes.limitOrFailOver(Resources.sessionOf(consumer)), call)
+                : null;
+        Failures.complete(request, connection.hasEnded() ? null : failure);
     }
 
     @Override
@@ -185,35 +271,59 @@ public class NGridProvider extends FailoverProvider {
     /** A receive keeps its timeout while there is no physical connection. */
     @Override
     public void pull(JmsConsumerId consumer, long timeoutMillis, AsyncResult request) throws ProviderException {
-        long start = System.nanoTime();
-        if (timeoutMillis == 0 || (timeoutMillis > 0 && !awaitOnline(timeoutMillis))) {
-            whileOnline(consumer, request, result -> super.pull(consumer, 0, resources.draining(consumer, result)));
-        } else {
-            long left = timeoutMillis < 0
-                    ? timeoutMillis
-                    : Math.max(1, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
-            super.pull(consumer, left, Resources.explained(consumer, resources.draining(consumer, request)));
+        if (consumer.getProviderHint() instanceof AmqpConsumer link
+                && link.getResourceInfo().isBrowser()) {
+            // A browser takes both an empty answer and an exception for the end of its queue, so it must wait.
+            Limit limit = resources.untilClosed(consumer).or(closes.limit(consumer.getParentId()));
+            Failures.complete(request, lifetime.await(limit, result -> super.pull(consumer, 0, result)));
+            return;
         }
+        if (timeoutMillis != 0) {
+            ProviderException failure = awaitMessage(consumer, timeoutMillis);
+            if (failure instanceof ProviderClosedException || !resources.isOpen(consumer)) {
+                request.onSuccess();
+                return;
+            }
+            if (!(failure instanceof Limit.Reached) || Thread.currentThread().isInterrupted()) {
+                ProviderException loss = Resources.loss(consumer);
+                Failures.complete(request, loss != null ? loss : failure);
+                return;
+            }
+        }
+        whileOnline(consumer, request, result -> super.pull(consumer, 0, resources.draining(consumer, result)));
     }
 
-    private boolean awaitOnline(long timeoutMillis) throws ProviderException {
-        try {
-            return online.await(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ProviderException("The thread was interrupted while it waited for a connection", e);
+    /** Requests one message, and blocks until it arrives. Returns why it has not, or null. */
+    private @Nullable ProviderException awaitMessage(JmsConsumerId consumer, long timeoutMillis) {
+        Limit timeout = timeoutMillis < 0 ? Limit.NONE : Limit.after(Duration.ofMillis(timeoutMillis));
+        Limit limit = resources.untilClosed(consumer).orInterrupt(Duration.ZERO).or(timeout);
+        if (!online) { // the failover provider would keep the request of each receive until the outage ends
+            Limit.Reached reconnected = new Limit.Reached("it has a connection");
+            ProviderException end = lifetime.await(limit.or(interrupted -> online ? reconnected : null), result -> {});
+            if (!reconnected.equals(end)) {
+                return end;
+            }
         }
+        // The credit of an interrupted receive can bring a message just before this request.
+        Limit untilBuffered =
+                Limit.after(interrupted -> buffers.hasUntaken(consumer), Duration.ZERO, "it has a message");
+        return new Request(() -> {}, () -> {})
+                .await(lifetime, limit.or(untilBuffered), result -> super.pull(consumer, -1, result));
     }
 
-    /** Runs the close of the connection or of its context. It waits for listeners and transactions, whose calls wait for a server. */
-    public void closing(AutoCloseable connection) throws Exception {
-        int attempts = getMaxReconnectAttempts();
-        setMaxReconnectAttempts(attempts == UNLIMITED ? ATTEMPTS_WHILE_CLOSING : attempts);
-        try {
-            connection.close();
-        } finally {
-            setMaxReconnectAttempts(attempts);
+    @Override
+    public void unsubscribe(String subscription, AsyncResult request) throws ProviderException {
+        Request removal = new Request(() -> {}, () -> {});
+        ProviderException failure = removal.await(
+                lifetime,
+                closes.limit(null).orInterrupt(Limit.INTERRUPT_GRACE),
+                result -> super.unsubscribe(subscription, result));
+        if (failure instanceof Limit.Reached && removal.transmissions() > 0) {
+            failure = Failures.unknown(
+                    "The subscription may still be deleted. The call has ended, because " + failure.getMessage() + ".",
+                    failure);
         }
+        Failures.complete(request, failure);
     }
 
     /** Waits for the sends that have returned before their confirmation, and throws if one has failed. */
@@ -227,18 +337,7 @@ public class NGridProvider extends FailoverProvider {
 
     @Override
     public void send(JmsOutboundMessageDispatch envelope, AsyncResult request) throws ProviderException {
-        JmsProducerId producer = envelope.getProducerId();
-        ProviderException earlier = pipelined.takeFailure(producer.getParentId()::equals);
-        if (earlier != null) {
-            throw new ProviderException(earlier.getMessage() + ". This message was not sent.");
-        }
-        AsyncResult result = Resources.explained(producer, request);
-        if (!acknowledgements.isTransacted(producer.getParentId())
-                && !envelope.isCompletionRequired()
-                && !envelope.isPresettle()) {
-            result = envelope.isSendAsync() ? pipelined.track(envelope, result) : new MarkedSend(envelope, result);
-        }
-        super.send(envelope, result);
+        sends.send(envelope, request, result -> super.send(envelope, result));
     }
 
     @Override
@@ -265,21 +364,25 @@ public class NGridProvider extends FailoverProvider {
     public void acknowledge(JmsInboundMessageDispatch envelope, ACK_TYPE type, AsyncResult request)
             throws ProviderException {
         if (envelope instanceof Prefetched message) {
-            checkClosed();
-            acknowledgements.acknowledge(message, type);
+            try {
+                checkClosed();
+                acknowledgements.acknowledge(message, type);
+            } finally {
+                message.buffer.endHandover();
+            }
             request.onSuccess();
         } else { // a connection consumer releases the message of a listener that has thrown
-            super.acknowledge(
-                    envelope,
-                    type == ACK_TYPE.RELEASED && envelope.isDelivered() ? ACK_TYPE.MODIFIED_FAILED : type,
-                    request);
+            ACK_TYPE outcome = type == ACK_TYPE.RELEASED && envelope.isDelivered() ? ACK_TYPE.MODIFIED_FAILED : type;
+            Failures.complete(
+                    request, lifetime.await(Limit.NONE, result -> super.acknowledge(envelope, outcome, result)));
         }
     }
 
     @Override
     public void acknowledge(JmsSessionId session, ACK_TYPE type, AsyncResult request) throws ProviderException {
         buffers.of(session).forEach(ConsumerBuffer::forgetTaken);
-        complete(request, unlessLost(session, lifetime, result -> super.acknowledge(session, type, result)));
+        Failures.complete(
+                request, unlessLost(session, lifetime, Limit.NONE, result -> super.acknowledge(session, type, result)));
     }
 
     /** Qpid JMS would redeliver from its own memory, without a pause or an end. */
@@ -299,16 +402,16 @@ public class NGridProvider extends FailoverProvider {
         Lifetime connection = buffers.connection;
         Set<JmsConsumerId> consumers = acknowledgements.ending(transaction.getSessionId());
         acknowledgements.begun(next);
-        ProviderException failure =
-                lifetime.await(Lifetime.UNLIMITED, result -> super.commit(transaction, next, result));
+        Limit limit = closes.limit(transaction.getSessionId());
+        ProviderException failure = lifetime.await(limit, result -> super.commit(transaction, next, result));
         if (failure != null) {
-            failure = outcomes.resolve(transaction, failure);
+            failure = outcomes.resolve(transaction, failure, limit);
         }
         if (failure != null) {
             Buffers.reset(buffers.of(transaction.getSessionId(), consumers), ACK_TYPE.RELEASED, () -> {});
         }
         forgetIfLost(next, connection);
-        complete(request, failure);
+        Failures.complete(request, failure);
         if (failure != null) {
             throw failure; // a failed connection has completed the request with its own error
         }
@@ -324,12 +427,15 @@ public class NGridProvider extends FailoverProvider {
             acknowledgements.begun(next);
         }
         Buffers.reset(current.of(session, consumers), ACK_TYPE.RELEASED, () -> {
-            ProviderException failure =
-                    unlessLost(session, lifetime, result -> super.rollback(transaction, next, result));
+            ProviderException failure = unlessLost(
+                    session,
+                    lifetime,
+                    closes.limitOrFailOver(session),
+                    result -> super.rollback(transaction, next, result));
             if (next != null) {
                 forgetIfLost(next, current.connection);
             }
-            complete(request, failure);
+            Failures.complete(request, next == null ? failureOfClose(failure) : failure);
         });
     }
 
@@ -340,59 +446,76 @@ public class NGridProvider extends FailoverProvider {
         }
     }
 
-    private static void complete(AsyncResult request, @Nullable ProviderException failure) {
-        if (failure == null) {
-            request.onSuccess();
-        } else {
-            request.onFailure(failure);
-        }
-    }
-
-    /** The physical connection has failed. Qpid JMS closes it next, and would wait for a frozen node to confirm that. */
+    /** The physical connection has failed. */
     @Override
     public void onConnectionFailure(ProviderException cause) {
-        abandon(cause);
+        buffers.connection.end(cause);
         super.onConnectionFailure(cause);
     }
 
-    void abandon(ProviderException cause) {
-        buffers.connection.end(cause);
-        Objects.requireNonNull(info).setCloseTimeout(1);
+    private void failOver() {
+        if (online && !buffers.connection.hasEnded()) {
+            onConnectionFailure(new ProviderIOException("NGrid has not answered in time for a close or stop"));
+        }
     }
+
+    void recoveryFailed(URI server, ProviderException cause) {
+        buffers.connection.end(cause);
+        dialer.failed(server.toString(), cause);
+    }
+
+    void opened(URI server) {
+        dialer.opened(server);
+        connected(server);
+        if (lifetime.hasEnded()) {
+            disconnected();
+        }
+    }
+
+    /** Called when the provider has no open physical connection any more, possibly several times. */
+    protected void disconnected() {}
 
     /** The first physical connection is open. An earlier attempt may have been abandoned too late to be interrupted. */
     void established() {
-        online.countDown();
-        buffers = new Buffers();
-        Objects.requireNonNull(info).setCloseTimeout(closeTimeout);
+        buffers = new Buffers(closes);
+        online = true;
     }
 
     /** The physical connection is closed, and another one follows. */
     void interrupted() {
-        online = online.getCount() > 0 ? online : new CountDownLatch(1);
+        online = false;
+        disconnected();
         buffers.connection.end(new ProviderIOException("The connection was lost"));
-        buffers = new Buffers();
+        buffers = new Buffers(closes);
         acknowledgements.connectionLost();
         pipelined.connectionLost();
-        Objects.requireNonNull(info).setCloseTimeout(closeTimeout);
     }
 
     void restored(Set<JmsResourceId> ids) {
         resources.loseAllExcept(ids);
-        online.countDown(); // before the consumers start, because their listeners may need more credit at once
+        online = true; // before the consumers start, because their listeners may need more credit at once
     }
 
     /** Called when a physical connection is ready for the application. */
     protected void connected(URI server) {}
 
     Recovery recovery(Provider server, ProviderListener listener) {
-        return new Recovery(server, buffers.connection, listener, acknowledgements::begun);
+        return new Recovery(
+                server,
+                buffers.connection,
+                (link, refusal) -> {
+                    if (!detach(link, refusal)) {
+                        listener.onResourceClosed(link, refusal);
+                    }
+                },
+                acknowledgements::begun);
     }
 
     /** No further physical connection follows. */
     void ended(ProviderException cause) {
         lifetime.end(cause);
-        online.countDown();
+        dialer.close();
+        disconnected();
         buffers.connection.end(cause);
         pipelined.connectionLost();
     }

@@ -1,6 +1,5 @@
 package io.ngrid.jms.provider;
 
-import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -75,7 +74,7 @@ final class PipelinedSends {
     /** Blocks until the sends of some sessions have an outcome. Those that have none in time count as failed. */
     synchronized void await(Predicate<JmsSessionId> sessions, long timeoutMillis) {
         long deadline = System.nanoTime()
-                + (timeoutMillis < 0 ? Lifetime.UNLIMITED : Duration.ofMillis(timeoutMillis)).toNanos();
+                + (timeoutMillis < 0 ? Long.MAX_VALUE / 2 : TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
         Predicate<JmsOutboundMessageDispatch> awaited = envelope -> sessions.test(sessionOf(envelope));
         try {
             while (unconfirmed.stream().anyMatch(awaited) && deadline - System.nanoTime() > 0) {

@@ -7,6 +7,7 @@ import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsObjectMessage;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.apache.qpid.jms.policy.JmsDefaultRedeliveryPolicy;
+import org.apache.qpid.jms.provider.amqp.message.AmqpJmsObjectMessageFacade;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.engine.Delivery;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ final class Prefetched extends JmsInboundMessageDispatch {
     enum Skip {
         WITHDRAWN,
         REVOKED,
-        UNREADABLE
+        UNREADABLE,
+        FAILED
     }
 
     /** The envelope that the AMQP layer knows. */
@@ -33,6 +35,10 @@ final class Prefetched extends JmsInboundMessageDispatch {
 
     final ConsumerBuffer buffer;
     volatile @Nullable Skip skip;
+
+    /** Why its body is {@link Skip#UNREADABLE}. */
+    volatile String refusal = "";
+
     private volatile boolean withdrawn;
     private volatile boolean revoked;
 
@@ -72,8 +78,30 @@ final class Prefetched extends JmsInboundMessageDispatch {
     @Override
     public int getRedeliveryCount() {
         buffer.beforeDelivery();
-        skip = isWithdrawn() ? Skip.WITHDRAWN : revoked ? Skip.REVOKED : isUnreadable() ? Skip.UNREADABLE : null;
+        if (getConsumerInfo().isListener()) {
+            ListenerWatch.install(this);
+        }
+        Skip reason = isWithdrawn() || buffer.isClosing() ? Skip.WITHDRAWN : revoked ? Skip.REVOKED : checkBody();
+        skip = buffer.beginHandover() ? reason : Skip.WITHDRAWN;
         return skip == null ? super.getRedeliveryCount() : Integer.MAX_VALUE;
+    }
+
+    private @Nullable Skip checkBody() {
+        if (getMessage().getFacade() instanceof AmqpJmsObjectMessageFacade body && body.isAmqpTypedEncoding()) {
+            PhysicalConnection.allowNesting(); // such a body is decoded again whenever it is read
+        }
+        try {
+            return isUnreadable() ? Skip.UNREADABLE : null;
+        } catch (RuntimeException | Error e) {
+            if (getConsumerInfo().isListener() || !buffer.isAutomatic()) {
+                return null; // the application gets the same error before the message is acknowledged
+            }
+            LOG.warn(
+                    "An ObjectMessage of {} cannot be read, which counts as a failed attempt",
+                    getConsumerInfo().getDestination(),
+                    e);
+            return Skip.FAILED;
+        }
     }
 
     /** Frameworks acknowledge a message whose body they cannot read, so it becomes a dead letter where that is possible. */
@@ -89,6 +117,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
             boolean forbidden = e.getCause() instanceof ClassNotFoundException cause
                     && String.valueOf(cause.getMessage()).startsWith("Forbidden ");
             if (forbidden) {
+                refusal = String.valueOf(e.getMessage());
                 LOG.warn(
                         "An ObjectMessage of {} becomes a dead letter. To read it, add its package to jms.deserializationPolicy.allowList, and redrive it. {}",
                         address,

@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.apache.qpid.jms.meta.JmsProducerInfo;
@@ -15,7 +16,6 @@ import org.apache.qpid.jms.meta.JmsTransactionInfo;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.Provider;
 import org.apache.qpid.jms.provider.ProviderException;
-import org.apache.qpid.jms.provider.ProviderListener;
 import org.apache.qpid.jms.provider.exceptions.ProviderIOException;
 import org.apache.qpid.jms.provider.exceptions.ProviderOperationTimedOutException;
 import org.apache.qpid.jms.provider.exceptions.ProviderResourceAllocationException;
@@ -33,17 +33,17 @@ final class Recovery {
 
     private final Provider server;
     private final Lifetime connection;
-    private final ProviderListener listener;
+    private final BiConsumer<JmsResource, ProviderException> onRefusal;
     private final Consumer<JmsTransactionInfo> onTransaction;
 
     Recovery(
             Provider server,
             Lifetime connection,
-            ProviderListener listener,
+            BiConsumer<JmsResource, ProviderException> onRefusal,
             Consumer<JmsTransactionInfo> onTransaction) {
         this.server = server;
         this.connection = connection;
-        this.listener = listener;
+        this.onRefusal = onRefusal;
         this.onTransaction = onTransaction;
     }
 
@@ -67,7 +67,8 @@ final class Recovery {
                         request,
                         Resources.loss(resource.getId()) != null
                                 ? null
-                                : connection.await(STEP_TIMEOUT, result -> server.start(resource, result)));
+                                : connection.await(
+                                        Limit.after(STEP_TIMEOUT), result -> server.start(resource, result)));
             }
             return null;
         }
@@ -83,12 +84,13 @@ final class Recovery {
         if (resource instanceof JmsTransactionInfo transaction) {
             onTransaction.accept(transaction);
         }
-        ProviderException failure = connection.await(STEP_TIMEOUT, result -> server.create(resource, result));
+        ProviderException failure =
+                connection.await(Limit.after(STEP_TIMEOUT), result -> server.create(resource, result));
         handled.add(resource.getId());
         if (failure != null && isLink && isPermanent(failure)) {
             Resources.lose(resource.getId(), failure);
             // This closes it on another thread. Here, that would wait for a listener that waits for this recovery.
-            listener.onResourceClosed(resource, failure);
+            onRefusal.accept(resource, failure);
             failure = null;
         }
         complete(request, failure);

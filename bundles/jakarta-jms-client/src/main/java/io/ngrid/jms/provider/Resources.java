@@ -30,18 +30,18 @@ final class Resources {
         id.setProviderHint(reason);
     }
 
-    /** Returns a request that fails with the reason for a link's loss, instead of the error that follows from it. */
-    static AsyncResult explained(JmsResourceId link, AsyncResult request) {
-        return new WrappedAsyncResult(request) {
-            @Override
-            public void onFailure(ProviderException cause) {
-                ProviderException loss = loss(link);
-                super.onFailure(loss != null ? loss : cause);
-            }
-        };
+    /** Whether a session or link was created, and has not been closed. */
+    boolean isOpen(JmsResourceId id) {
+        JmsSessionId session = sessionOf(id);
+        return session != null && sessions.getOrDefault(session, Set.of()).contains(id);
     }
 
-    private static @Nullable JmsSessionId sessionOf(JmsResourceId id) {
+    /** Returns a limit that ends a call when another thread has closed its session or link. */
+    Limit untilClosed(JmsResourceId id) {
+        return interrupted -> isOpen(id) ? null : new Limit.Reached("its session, producer or consumer was closed");
+    }
+
+    static @Nullable JmsSessionId sessionOf(JmsResourceId id) {
         if (id instanceof JmsProducerId producer) {
             return producer.getParentId();
         }

@@ -16,6 +16,7 @@ import io.ngrid.json.JsonCodecs;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,10 +123,48 @@ class ClientExamplesTest {
         DistributedQueue<String> greetings = strings("greetings");
         strings("names").addAll(List.of("Ada", "Björn"));
 
-        try (Program program = java("Greeter")) {
+        List<String> command = Example.java(Example.CLIENTS, "Greeter");
+        command.add(command.size() - 1, SpringHealth.class.getName());
+        try (Program program = new Program("Greeter", command, cluster.environment())) {
             program.awaitWhileRunning()
                     .untilAsserted(() -> assertThat(greetings).containsExactly("Hello, Ada", "Hello, Björn"));
+            assertThat(program.query("health")).isEqualTo("UP");
+            assertThat(program.query("disconnect")).isEqualTo("DOWN");
         }
+    }
+
+    /** The first IP address of the name has no server, and the certificate has only the name. */
+    @Test
+    void jndiPropertiesReachTheSecondIpAddressOfANameWithTls(@TempDir Path files) throws Exception {
+        cluster = secured;
+        DistributedQueue<String> letters = strings("letters");
+        Files.writeString(
+                files.resolve("jndi.properties"),
+                Example.blocks(Example.JNDI, "properties").get(0));
+        Path hosts = Files.writeString(files.resolve("hosts"), "127.0.0.2 localhost\n127.0.0.1 localhost\n");
+        List<String> command = Example.java(Example.JNDI, "Lookup");
+        int classPath = command.indexOf("-cp") + 1;
+        command.set(classPath, files + File.pathSeparator + command.get(classPath));
+        command.add(1, "-Djdk.net.hosts.file=" + hosts);
+        try (Program program = new Program("Lookup", command, cluster.environment())) {
+            assertThat(program.awaitSuccess()).anyMatch(line -> line.contains(" at 127.0.0.2: "));
+        }
+        assertThat(letters).containsExactly("Hello from JNDI");
+    }
+
+    @Test
+    void tomcatProvidesTheFactoryAndAQueue(@TempDir Path files) throws Exception {
+        DistributedQueue<String> letters = strings("letters");
+        Path application = files.resolve("shop");
+        Files.writeString(
+                Files.createDirectories(application.resolve("META-INF")).resolve("context.xml"),
+                Example.blocks(Example.JNDI, "xml").get(0));
+        List<String> command =
+                Program.java(ClientLibrary.testClassPath(), TomcatApplication.class.getName(), application.toString());
+        try (Program tomcat = new Program("tomcat", command, cluster.environment())) {
+            tomcat.awaitSuccess();
+        }
+        assertThat(letters).containsExactly("Hello from Tomcat");
     }
 
     @ParameterizedTest(name = "TLS: {0}")

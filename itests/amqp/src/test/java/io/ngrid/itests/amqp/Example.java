@@ -14,6 +14,7 @@ import javax.tools.ToolProvider;
 /** Takes the complete programs from the manual, so that the tests run exactly its text. */
 final class Example {
     static final String CLIENTS = "amqp-clients.md";
+    static final String JNDI = "jndi.md";
     static final String ACTIVEMQ = "activemq.md";
 
     /** Below this module, where Node.js finds rhea. */

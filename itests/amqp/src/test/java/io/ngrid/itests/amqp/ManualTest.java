@@ -14,6 +14,7 @@ class ManualTest {
     @Test
     void everyJavaProgramHasATest() throws IOException {
         assertThat(classes(Example.CLIENTS)).containsExactly("Hello", "CamelRoutes", "Greeter");
+        assertThat(classes(Example.JNDI)).containsExactly("Lookup");
         assertThat(classes(Example.ACTIVEMQ)).isEmpty();
     }
 

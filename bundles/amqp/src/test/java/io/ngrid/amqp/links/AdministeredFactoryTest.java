@@ -1,0 +1,220 @@
+package io.ngrid.amqp.links;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.amqp.AmqpCluster;
+import io.ngrid.api.ClientLink;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.jms.client.NGridConnectionFactory;
+import io.ngrid.jms.client.NGridInitialContextFactory;
+import io.ngrid.testkit.Ports;
+import io.ngrid.testlog.LogCapture;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSSecurityException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.naming.Context;
+import javax.naming.InitialContext;
+import javax.naming.Reference;
+import javax.naming.StringRefAddr;
+import javax.naming.spi.NamingManager;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** NGrid's factory as containers and frameworks configure, store and observe it. */
+class AdministeredFactoryTest extends LinksFixture {
+    @Override
+    AmqpCluster start(Path directory) {
+        return AmqpCluster.start(directory, 1);
+    }
+
+    private NGridConnectionFactory bean() {
+        NGridConnectionFactory factory = new NGridConnectionFactory();
+        factory.setPassword(AmqpCluster.PASSWORD);
+        factory.setUser(AmqpCluster.USER);
+        factory.setAddresses(cluster.uri(1));
+        return factory;
+    }
+
+    private void assertWorks(Object factory) {
+        try (JMSContext context = ((ConnectionFactory) factory).createContext()) {
+            context.createProducer().send(context.createQueue(name), "text");
+            assertThat(context.createConsumer(context.createQueue(name)).receiveBody(String.class, HANG))
+                    .isEqualTo("text");
+        }
+    }
+
+    @Test
+    void survivesSerializationAndAReference() throws Exception {
+        NGridConnectionFactory factory = bean();
+        assertWorks(factory);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+            out.writeObject(factory);
+        }
+        assertWorks(new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject());
+        assertWorks(NamingManager.getObjectInstance(factory.getReference(), null, null, null));
+        Reference foreign = factory.getReference();
+        foreign.add(new StringRefAddr("clientID", "shop"));
+        assertThatThrownBy(() -> NamingManager.getObjectInstance(foreign, null, null, null))
+                .hasMessageContaining("jms.clientID");
+        assertThatThrownBy(new NGridConnectionFactory()::createConnection).hasMessageContaining("property addresses");
+    }
+
+    @Test
+    @SuppressWarnings("BanJNDI") // the names are constants of a local context
+    void anInitialContextHasFactoriesAndDestinations() throws Exception {
+        Properties file = new Properties();
+        file.putAll(Map.of(
+                Context.INITIAL_CONTEXT_FACTORY,
+                NGridInitialContextFactory.class.getName(),
+                Context.SECURITY_PRINCIPAL,
+                AmqpCluster.USER,
+                Context.SECURITY_CREDENTIALS,
+                AmqpCluster.PASSWORD,
+                "connectionFactory.jms/shop",
+                cluster.uri(1),
+                "topic.jms/news",
+                "news "));
+        Context context = new InitialContext(file);
+        assertWorks(context.lookup("jms/shop"));
+        assertThat(((Topic) context.lookup("jms/news")).getTopicName()).isEqualTo("news");
+        assertThat(((Queue) context.lookup("dynamicQueues/a.b")).getQueueName()).isEqualTo("a.b");
+        assertThat(((Topic) context.lookup("dynamicTopics/a.b")).getTopicName()).isEqualTo("a.b");
+        for (String invalid : List.of("${NOT_SET_ANYWHERE}", "amqp://ann:secret@a")) {
+            file.put(Context.PROVIDER_URL, invalid);
+            assertThatThrownBy(() -> new InitialContext(file))
+                    .hasMessageContaining(Context.PROVIDER_URL)
+                    .hasMessageNotContaining("secret");
+        }
+    }
+
+    @Test
+    void aWrongPasswordFailsTheCreationAndAStoppedNodeDoesNot() throws Exception {
+        NGridConnectionFactory factory = bean();
+        assertWorks(factory);
+        String stopped = "amqp://127.0.0.1:" + Ports.free(1)[0];
+        factory.setAddresses(stopped + "," + cluster.uri(1));
+        assertThatThrownBy(() -> factory.createConnection(AmqpCluster.USER, "mistyped"))
+                .isInstanceOf(JMSSecurityException.class)
+                .hasMessageNotContaining("mistyped");
+        factory.setAddresses(stopped);
+        factory.createConnection().close();
+    }
+
+    @Test
+    void reportsWhetherItIsConnectedAndLogsWhyNot() throws Exception {
+        NGridConnectionFactory factory = bean();
+        factory.setAddresses(cluster.uri(1) + "?transport.trustStorePassword=" + AmqpCluster.PASSWORD);
+        try (LogCapture log = LogCapture.start();
+                Connection connection = factory.createConnection()) {
+            assertThat(factory.isConnected()).isFalse();
+            connection.start();
+            assertThat(factory.isConnected()).isTrue();
+            cluster.server(1).close();
+            try {
+                await().until(() -> log.text().contains("Cannot connect to " + cluster.uri(1) + ": "));
+                assertThat(factory.isConnected()).isFalse();
+            } finally {
+                cluster.restartServer(1);
+            }
+            await().until(factory::isConnected);
+            assertThat(log.text() + factory + connection).doesNotContain(AmqpCluster.PASSWORD);
+        }
+        assertThat(factory.isConnected()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCachedProducerWorksAgainWhenItsQueueIsRecreated(boolean failsOver) throws Exception {
+        name += failsOver;
+        queue();
+        Session session = cluster.ngrid(cluster.uri(1)).createSession();
+        MessageProducer cached = producer(session);
+        for (String round : numbers(0, 2)) {
+            cluster.node(1).deleteQueue(name, true);
+            if (failsOver) {
+                cluster.restartServer(1);
+            }
+            await().until(() -> links(1, ClientLink.Role.PRODUCER).isEmpty());
+            assertThatThrownBy(() -> send(session, cached, List.of("refused")))
+                    .isInstanceOf(InvalidDestinationException.class);
+            DistributedQueue<String> recreated = queue();
+            send(session, cached, List.of(round));
+            assertThat(recreated).containsExactly(round);
+        }
+        cached.close();
+        await().until(() -> links(1, ClientLink.Role.PRODUCER).isEmpty());
+    }
+
+    @Test
+    void anAllowListMayHaveSpacesOrComeFromASystemProperty() throws Exception {
+        String property = "org.apache.qpid.jms.deserialization.allow_list";
+        List<Connection> connections = new ArrayList<>(
+                List.of(cluster.ngrid(cluster.uri(1) + "?jms.deserializationPolicy.allowList=java.lang, java.io")));
+        System.setProperty(property, "java.io");
+        try {
+            connections.add(cluster.ngrid(cluster.uri(1)));
+        } finally {
+            System.clearProperty(property);
+        }
+        for (Connection connection : connections) {
+            try (Session session = connection.createSession()) {
+                producer(session).send(session.createObjectMessage(new File("allowed")));
+                assertThat(next(consumer(session)).getBody(File.class)).hasName("allowed");
+            }
+        }
+    }
+
+    @Test
+    void whileItIsDisconnectedABrowserWaitsAndOnlyAnEmptyCommitSucceeds() throws Exception {
+        queue().addAll(numbers(0, 5));
+        NGridConnectionFactory factory = bean();
+        try (JMSContext context = factory.createContext();
+                JMSContext transacted = context.createContext(JMSContext.SESSION_TRANSACTED)) {
+            Enumeration<?> browsed =
+                    context.createBrowser(context.createQueue(name)).getEnumeration();
+            var producer = transacted.createProducer();
+            Set<String> texts = new TreeSet<>();
+            Caller browser;
+            cluster.server(1).close();
+            try {
+                await().until(() -> !factory.isConnected());
+                transacted.commit();
+                producer.send(transacted.createQueue(name), "dropped");
+                assertThatThrownBy(transacted::commit).hasMessageContaining("rolled back");
+                browser = new Caller(() -> {
+                            while (browsed.hasMoreElements()) {
+                                texts.add(text((Message) browsed.nextElement()));
+                            }
+                        })
+                        .awaitBlocked();
+            } finally {
+                cluster.restartServer(1);
+            }
+            assertThat(browser.join()).isNull();
+            assertThat(texts).containsExactlyElementsOf(numbers(0, 5));
+        }
+    }
+}

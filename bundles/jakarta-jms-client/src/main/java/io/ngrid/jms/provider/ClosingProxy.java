@@ -1,0 +1,171 @@
+package io.ngrid.jms.provider;
+
+import jakarta.jms.Connection;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.QueueConnection;
+import jakarta.jms.QueueSession;
+import jakarta.jms.Session;
+import jakarta.jms.TopicConnection;
+import jakarta.jms.TopicSession;
+import jakarta.jms.TransactionRolledBackException;
+import jakarta.jms.TransactionRolledBackRuntimeException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.apache.qpid.jms.JmsConnection;
+import org.apache.qpid.jms.JmsSession;
+import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Wraps a connection, session or context for an application, so that it closes by the rules of {@link Closes}. Thread-safe. */
+public final class ClosingProxy implements InvocationHandler {
+    private final Object real;
+    private final NGridProvider provider;
+    private final Supplier<@Nullable JmsSession> session;
+    private final Closes.Action close;
+
+    /** The threads that are within a method of a context. */
+    private final Set<Thread> callers;
+
+    private volatile boolean closed;
+
+    private ClosingProxy(
+            Object real,
+            NGridProvider provider,
+            Supplier<@Nullable JmsSession> session,
+            Set<Thread> callers,
+            Closes.Action close) {
+        this.real = real;
+        this.provider = provider;
+        this.session = session;
+        this.callers = callers;
+        this.close = close;
+    }
+
+    /** Returns a connection that is also a {@link QueueConnection} and a {@link TopicConnection}. */
+    public static Connection of(JmsConnection real, NGridProvider provider) {
+        Closes.Action close = () -> provider.closes().close(real, () -> {
+            real.close();
+            provider.confirmSends();
+        });
+        return (Connection) new ClosingProxy(real, provider, () -> null, Set.of(), close)
+                .as(QueueConnection.class, TopicConnection.class);
+    }
+
+    /**
+     * Returns a session that is also a {@link QueueSession} and a {@link TopicSession}.
+     *
+     * @param outer the real session, or a pool's wrapper of it
+     */
+    public static Session of(Session outer, JmsSession real, NGridProvider provider, Closes.Action close) {
+        return (Session) new ClosingProxy(outer, provider, () -> real, Set.of(), close)
+                .as(QueueSession.class, TopicSession.class);
+    }
+
+    /** Wraps a context of Qpid JMS. */
+    public static JMSContext of(JMSContext real, NGridProvider provider) {
+        Set<Thread> callers = ConcurrentHashMap.newKeySet();
+        // Qpid JMS counts every call, so a second one would close the connection of another context.
+        AtomicBoolean isOpen = new AtomicBoolean(true);
+        Closes.Action close = () -> provider.closes().close(real, callers, () -> {
+            synchronized (isOpen) {
+                if (isOpen.getAndSet(false)) {
+                    real.close();
+                }
+            }
+        });
+        return (JMSContext) new ClosingProxy(real, provider, () -> QpidInternals.session(real), callers, close)
+                .as(JMSContext.class);
+    }
+
+    private Object as(Class<?>... types) {
+        return Proxy.newProxyInstance(ClosingProxy.class.getClassLoader(), types, this);
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        switch (method.getName()) {
+            case "equals" -> {
+                return proxy == arguments[0];
+            }
+            case "close" -> close();
+            case "stop" ->
+                provider.closes().stop(real instanceof JMSContext context ? context::stop : ((Connection) real)::stop);
+            case "commit", "rollback" -> endTransaction(method, arguments);
+            default -> {
+                return wrapped(forward(method, arguments));
+            }
+        }
+        return null;
+    }
+
+    /** An idle listener container commits after each empty receive. A failure would make it replace its connection during a failover. */
+    private void endTransaction(Method method, Object[] arguments) throws Throwable {
+        JmsSession current = session.get();
+        boolean isEmpty = current != null && QpidInternals.hasEmptyTransaction(current) && !current.isClosed();
+        try {
+            var unused = forward(method, arguments);
+        } catch (TransactionRolledBackException | TransactionRolledBackRuntimeException e) {
+            if (!isEmpty) {
+                throw e;
+            }
+        }
+        awaitCompletionListeners();
+    }
+
+    private void close() throws JMSException {
+        try {
+            if (!closed) {
+                close.run();
+                closed = true;
+            }
+        } catch (JMSException e) {
+            if (real instanceof JMSContext) {
+                throw JmsExceptionSupport.createRuntimeException(e);
+            }
+            throw e;
+        }
+    }
+
+    private @Nullable Object forward(Method method, Object[] arguments) throws Throwable {
+        boolean isContext = real instanceof JMSContext && callers.add(Thread.currentThread());
+        try {
+            return method.invoke(real, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        } finally {
+            if (isContext) {
+                callers.remove(Thread.currentThread());
+            }
+        }
+    }
+
+    private @Nullable Object wrapped(@Nullable Object result) {
+        if (result instanceof JmsSession created) {
+            return of(created, created, provider, () -> provider.closes().close(created));
+        }
+        return result instanceof JMSContext sibling ? of(sibling, provider) : result;
+    }
+
+    /** The server has answered the transaction's sends, so their listeners are ahead in the executor's queue. */
+    private void awaitCompletionListeners() {
+        JmsSession current = session.get();
+        ExecutorService completions = current == null ? null : QpidInternals.completions(current);
+        if (completions != null) {
+            Limit untilClosed =
+                    Limit.after(interrupted -> completions.isShutdown(), Duration.ZERO, "its session was closed");
+            var unused = new Lifetime()
+                    .await(
+                            untilClosed.orInterrupt(Limit.INTERRUPT_GRACE),
+                            done -> completions.execute(done::onSuccess));
+        }
+    }
+}

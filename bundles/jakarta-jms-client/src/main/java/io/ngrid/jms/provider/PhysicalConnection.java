@@ -1,0 +1,122 @@
+package io.ngrid.jms.provider;
+
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
+import org.apache.qpid.jms.meta.JmsConnectionInfo;
+import org.apache.qpid.jms.meta.JmsConsumerId;
+import org.apache.qpid.jms.meta.JmsResource;
+import org.apache.qpid.jms.provider.AsyncResult;
+import org.apache.qpid.jms.provider.ProviderException;
+import org.apache.qpid.jms.provider.ProviderFutureFactory;
+import org.apache.qpid.jms.provider.amqp.AmqpProvider;
+import org.apache.qpid.jms.provider.amqp.message.AmqpCodec;
+import org.apache.qpid.jms.transports.TransportOptions;
+import org.apache.qpid.jms.transports.netty.NettyTcpTransport;
+import org.apache.qpid.proton.amqp.transport.ConnectionError;
+import org.apache.qpid.proton.amqp.transport.ErrorCondition;
+import org.apache.qpid.proton.engine.EndpointState;
+
+/** One socket to one IP address of a server. Thread-safe. */
+final class PhysicalConnection extends AmqpProvider {
+    /** An orderly close has been answered before {@link #close}, so that method would only wait for a silent server. */
+    private static final long FINAL_CLOSE_MILLIS = 100;
+
+    /** A server accepts 100 levels within a section. Proton-J refuses more than 32 by default. */
+    private static final int MAX_NESTING = 256;
+
+    private volatile boolean loggedIn;
+    private volatile boolean closing;
+
+    private PhysicalConnection(URI server, NettyTcpTransport transport, ProviderFutureFactory futures) {
+        super(server, transport, futures);
+    }
+
+    /** @param server has the name against which a certificate is verified */
+    static PhysicalConnection to(
+            URI server, InetAddress ip, Map<String, String> options, ProviderFutureFactory futures) {
+        TransportOptions socket = ServerOptions.apply(options, "transport.", new TransportOptions());
+        NettyTcpTransport transport =
+                new NettyTcpTransport(server, socket, server.getScheme().equals("amqps")) {
+                    @Override
+                    protected String getRemoteHost() {
+                        return ip.getHostAddress();
+                    }
+
+                    @Override
+                    protected void addAdditionalHandlers(ChannelPipeline pipeline) {
+                        if (isSecure()) {
+                            pipeline.get(SslHandler.class).setHandshakeTimeoutMillis(socket.getConnectTimeout());
+                        }
+                    }
+                };
+        return ServerOptions.apply(options, "amqp.", new PhysicalConnection(server, transport, futures));
+    }
+
+    /** Configures the current thread's decoder. */
+    static void allowNesting() {
+        AmqpCodec.getDecoder().setMaxDecodeDepth(MAX_NESTING);
+    }
+
+    /** The failover provider calls this again after the {@link Dialer}. */
+    @Override
+    public void connect(JmsConnectionInfo info) throws ProviderException {
+        if (!loggedIn) {
+            super.connect(info);
+            loggedIn = true;
+            scheduleExecuteAndPump(PhysicalConnection::allowNesting);
+        }
+    }
+
+    @Override
+    public void create(JmsResource resource, AsyncResult request) throws ProviderException {
+        Request.transmit(request, result -> super.create(resource, result));
+    }
+
+    @Override
+    public void send(JmsOutboundMessageDispatch envelope, AsyncResult request) throws ProviderException {
+        Request.transmit(request, result -> super.send(envelope, result));
+    }
+
+    @Override
+    public void pull(JmsConsumerId consumer, long timeout, AsyncResult request) throws ProviderException {
+        Request.transmit(request, result -> super.pull(consumer, timeout, result));
+    }
+
+    @Override
+    public void unsubscribe(String subscription, AsyncResult request) throws ProviderException {
+        Request.transmit(request, result -> super.unsubscribe(subscription, result));
+    }
+
+    /** {@link Closes} limits the other waits. After its own timeout, Qpid JMS would reuse the name of a link that is still attached. */
+    @Override
+    public long getCloseTimeout() {
+        return closing ? FINAL_CLOSE_MILLIS : JmsConnectionInfo.INFINITE;
+    }
+
+    @Override
+    public void close() {
+        closing = true;
+        try {
+            if (loggedIn && getTransport().isConnected()) {
+                scheduleExecuteAndPump(this::markAsLost);
+            }
+        } catch (RejectedExecutionException ended) {
+            // The socket is closed, which the server treats as a loss too.
+        }
+        super.close();
+    }
+
+    /** Without an error, the server would assume that the application has seen only the messages that it has reported. */
+    private void markAsLost() {
+        if (getProtonConnection().getLocalState() == EndpointState.ACTIVE) {
+            getProtonConnection()
+                    .setCondition(new ErrorCondition(
+                            ConnectionError.CONNECTION_FORCED, "The client has abandoned the connection"));
+        }
+    }
+}
