@@ -131,7 +131,56 @@
       <version>${pooled-jms.jakarta.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- These two only order the build. Their classes have the names of others, so the JMS checker loads them separately. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jms-client</artifactId>
+      <version>${project.parent.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms</artifactId>
+      <version>${ngrid.jms.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <ngrid.checker.karaf>
+              ${project.basedir}/../jakarta-jms/target/classes,
+              ${settings.localRepository}/org/apache/qpid/qpid-jms-client/${qpid-jms.jakarta.version}/qpid-jms-client-${qpid-jms.jakarta.version}.jar
+            </ngrid.checker.karaf>
+            <ngrid.checker.javax>
+              ${project.basedir}/../jms-client/target/classes,
+              ${settings.localRepository}/org/apache/qpid/qpid-jms-client/${qpid-jms.javax.version}/qpid-jms-client-${qpid-jms.javax.version}.jar,
+              ${settings.localRepository}/org/apache/geronimo/specs/geronimo-jms_2.0_spec/${jms-api.javax.version}/geronimo-jms_2.0_spec-${jms-api.javax.version}.jar
+            </ngrid.checker.javax>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>

@@ -12,7 +12,8 @@ final class Disturber {
     /** A call that sends no frame, such as a {@code receive}, is disturbed after this time. */
     private static final Duration WITHOUT_FRAME = Duration.ofMillis(50);
 
-    private static final ThreadLocal<Boolean> IN_LISTENER = ThreadLocal.withInitial(() -> false);
+    /** The consumer whose listener the current thread runs. */
+    private static final ThreadLocal<@Nullable Watched> IN_LISTENER = new ThreadLocal<>();
 
     interface Invocation {
         @Nullable
@@ -45,7 +46,7 @@ final class Disturber {
 
     void listen(Watched consumer, Runnable listener) {
         Disturbance due = due(Call.LISTENER, "onMessage");
-        IN_LISTENER.set(true);
+        IN_LISTENER.set(consumer);
         try {
             if (due == null) {
                 listener.run();
@@ -69,10 +70,12 @@ final class Disturber {
             throw e;
         } catch (JMSException e) {
             // A close affects a running listener only after its timeout.
-            boolean isExcused = IN_LISTENER.get()
-                    ? target.isClosingFor(Client.closeTimeout(program.run.scenario))
-                    : target.isClosing();
-            if (isExcused && IN_LISTENER.get()) {
+            Watched consumer = IN_LISTENER.get();
+            var timeout = Client.closeTimeout(program.run.scenario);
+            boolean isExcused = consumer == null
+                    ? target.isClosing()
+                    : target.isClosingFor(timeout) || consumer.isClosingFor(timeout);
+            if (isExcused && consumer != null) {
                 mayAbortUnit();
             }
             throw isExcused ? new DisturbedException(e, false) : e;
@@ -100,7 +103,8 @@ final class Disturber {
         try {
             Object result = invocation.run();
             if (mustRefuse) {
-                program.violated(8, "The send of an interrupted thread has not thrown");
+                // Qpid JMS silently drops the sends of a doomed transaction. No other may ever be stored.
+                throw new JMSException("The send of an interrupted thread has returned");
             }
             return result;
         } catch (JMSException e) {

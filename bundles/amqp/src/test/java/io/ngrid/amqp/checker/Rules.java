@@ -69,7 +69,7 @@ final class Rules {
     private void checkRepeats(Send send) {
         for (Handling first : send.handlings) {
             for (Handling repeat : send.handlings) {
-                if (follows(repeat, first) && isFinal(first)) {
+                if (follows(repeat, first) && isFinal(first) && !isLateOriginal(repeat, first)) {
                     violated(1, send + " has returned after its acknowledgement", send);
                 } else if (follows(repeat, first) && !repeat.isRedelivered && !mayBeOriginal(repeat, first)) {
                     violated(1, send + " is repeated without being marked as redelivered", send);
@@ -84,6 +84,11 @@ final class Rules {
     /** After its pause, a server can send the first delivery of a message after its repeat has gone to another consumer. */
     private static boolean mayBeOriginal(Handling handling, Handling other) {
         return handling.transfer.wire.mayLoseLeases && handling.transfer != other.transfer && other.isRedelivered;
+    }
+
+    /** Such a delivery is unmarked, and no transaction can commit it. */
+    private boolean isLateOriginal(Handling handling, Handling other) {
+        return mayBeOriginal(handling, other) && !handling.isRedelivered && !isFinal(handling);
     }
 
     /** A client can still handle a transfer of a lost connection after a later one, so the order of the transfers decides. */
@@ -181,7 +186,9 @@ final class Rules {
         int attempt = isReleasedOnFailure() ? -1 : 0;
         for (Handling failure : send.handlings) {
             // A failure can be lost with its connection, or with the lease that a node held.
+            // Nor does it count in a transaction that a failover has already interrupted.
             if (!failure.isCulprit
+                    || failure.unit.stream().anyMatch(each -> each.transfer.wire.isUnreliable())
                     || failure.transfer.wire.isUnreliable()
                     || history.hasNodeFault
                     || isOverdue(failure)) {
