@@ -97,8 +97,7 @@ public final class ClosingProxy implements InvocationHandler {
                 return proxy == arguments[0];
             }
             case "close" -> close();
-            case "stop" ->
-                provider.closes().stop(real instanceof JMSContext context ? context::stop : ((Connection) real)::stop);
+            case "stop" -> provider.closes().stop(this::stop);
             case "commit", "rollback" -> endTransaction(method, arguments);
             default -> {
                 return wrapped(forward(method, arguments));
@@ -119,6 +118,14 @@ public final class ClosingProxy implements InvocationHandler {
             }
         }
         awaitCompletionListeners();
+    }
+
+    private void stop() throws JMSException {
+        if (real instanceof JMSContext context) {
+            context.stop();
+        } else {
+            ((Connection) real).stop();
+        }
     }
 
     private void close() throws JMSException {
