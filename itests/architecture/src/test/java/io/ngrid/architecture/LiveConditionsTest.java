@@ -9,6 +9,7 @@ import io.ngrid.amqp.Authenticator;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
@@ -255,6 +256,8 @@ class LiveConditionsTest {
         leader.awaitFinding("certificate", "node-1");
 
         node.map("m", Codecs.string(), Codecs.string()).put("k", "v");
+        node.createQueue(
+                QueueSettings.of("limited", "string").with(DeliverySettings.UNSET.withOption("dead.letters.max", "1")));
         node.topic("t", Codecs.string()).subscribe("s", HeaderFilter.ALL);
         DistributedQueue<String> queue = node.queue(bounded("q"), Codecs.string());
         eventually().until(() -> {

@@ -111,6 +111,9 @@ final class Disturber {
             if (!trigger.disarm()) {
                 throw e;
             }
+            if (String.valueOf(e.getMessage()).contains("was not opened")) {
+                throw e; // the connection has failed, so the call cannot be repeated
+            }
             throwUnlessRepeatable(due.at(), new DisturbedException(e, true), mustRefuse);
         } finally {
             if (trigger.disarm() && !Thread.interrupted()) {
@@ -118,7 +121,14 @@ final class Disturber {
             }
         }
         // Anything that the failed call has left behind shows as a lost or stranded message.
-        return invocation.run();
+        try {
+            return invocation.run();
+        } catch (JMSException e) {
+            // An abandoned consumer holds its subscription until the server has answered.
+            throw String.valueOf(e.getMessage()).contains("subscription is already active")
+                    ? new DisturbedException(e, true)
+                    : e;
+        }
     }
 
     private void throwUnlessRepeatable(Call call, DisturbedException failure, boolean mustRefuse) throws JMSException {

@@ -241,7 +241,8 @@ final class Proxy implements AutoCloseable {
 
         /** A server holds the client ID of an abandoned connection until the end of that connection reaches it. */
         private boolean isClientIdHeld(Close close) {
-            return run.scenario.mishaps().shortTimeouts()
+            return (run.scenario.mishaps().shortTimeouts()
+                            || run.history.wires.stream().anyMatch(History.Wire::isLost))
                     && String.valueOf(close.getError()).contains("is in use by another connection");
         }
 

@@ -121,6 +121,9 @@ final class Queues {
 
     /** Whether the source has no message for the consumers. The lists can miss one that changes its state, so it then tries each sequence. */
     boolean isDrained() {
+        if (cluster.soundNode().queueSettings(sourceQueue).isEmpty()) {
+            return false; // no consumer has created the subscription yet
+        }
         int stored = history.sends.stream()
                 .filter(send -> !send.isForward)
                 .mapToInt(send -> send.transmissions.get())

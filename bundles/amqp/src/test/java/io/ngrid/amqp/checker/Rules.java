@@ -221,6 +221,7 @@ final class Rules {
         }
         boolean isOneSequence = scenario.consuming().consumers() == 1
                 && !history.isDisturbed()
+                && !scenario.mishaps().shortTimeouts() // a close that times out returns its messages late
                 && sends.stream().allMatch(send -> send.job.group() == 0);
         for (Send earlier : sends) {
             for (Send later : sends) {
