@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 final class Dialer {
     private static final Logger LOG = LoggerFactory.getLogger(NGridProvider.class);
 
-    /** A server delays the answer to a failed login by a second. */
-    private static final Duration PROMPT_ANSWER = Duration.ofSeconds(3);
+    /** A server delays the answer to a failed login by a second, and a new JVM needs time to load its classes. */
+    private static final Duration PROMPT_ANSWER = Duration.ofSeconds(5);
 
     private static final Duration WARN_INTERVAL = Duration.ofMinutes(1);
 
