@@ -92,7 +92,7 @@ final class CommitOutcomes {
     }
 
     private static ProviderException unknown(String reason, ProviderException cause) {
-        String message = "The outcome of the commit is unknown, because it has no answer, and  " + reason
+        String message = "The outcome of the commit is unknown, because it has no answer, and " + reason
                 + ". Either all or none of the transaction has taken effect.";
         return Failures.unknown(message, cause);
     }
