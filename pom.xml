@@ -21,8 +21,8 @@
 
   <modules>
     <module>bundles</module>
-    <module>bundles/bom</module>
-    <module>bundles/ngrid</module>
+    <module>bundles/libraries/bom</module>
+    <module>bundles/libraries/ngrid</module>
     <module>bundles/examples/greeter</module>
     <module>features</module>
     <module>karaf-assembly</module>

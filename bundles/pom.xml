@@ -16,7 +16,7 @@
   <description>Shared build settings: annotations, test libraries, OSGi metadata</description>
 
   <modules>
-    <module>kryo</module>
+    <module>codecs/kryo</module>
     <module>api</module>
     <module>spi</module>
     <module>transport</module>
@@ -26,18 +26,18 @@
     <module>node</module>
     <module>node/server</module>
     <module>services</module>
-    <module>json</module>
-    <module>management</module>
-    <module>shell</module>
-    <module>launcher</module>
-    <module>metrics</module>
-    <module>console</module>
-    <module>jakarta-jms-client</module>
-    <module>jms-client</module>
-    <module>amqp</module>
-    <module>jakarta-jms</module>
-    <module>jms</module>
-    <module>testing</module>
+    <module>codecs/json</module>
+    <module>operations/management</module>
+    <module>operations/shell</module>
+    <module>operations/launcher</module>
+    <module>operations/metrics</module>
+    <module>operations/console</module>
+    <module>messaging/jakarta-jms-client</module>
+    <module>messaging/jms-client</module>
+    <module>messaging/amqp</module>
+    <module>messaging/jakarta-jms</module>
+    <module>messaging/jms</module>
+    <module>libraries/testing</module>
     <module>examples/producer</module>
     <module>examples/consumer</module>
     <module>examples/shop</module>

@@ -70,7 +70,7 @@
         <targetPath>bin</targetPath>
       </resource>
       <resource>
-        <directory>../bundles/metrics/src/main/prometheus</directory>
+        <directory>../bundles/operations/metrics/src/main/prometheus</directory>
         <targetPath>deployment</targetPath>
       </resource>
       <resource>

@@ -294,7 +294,7 @@
 
   <profiles>
     <profile>
-      <!-- Lints the example that needs Spring. The module bundles/testing lints the others that have no parent. -->
+      <!-- Lints the example that needs Spring. The module bundles/libraries/testing lints the others that have no parent. -->
       <id>ci</id>
       <dependencies>
         <dependency>

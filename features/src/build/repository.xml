@@ -5,14 +5,15 @@
 -->
 <project default="repository">
   <macrodef name="publish">
+    <attribute name="group" default="."/>
     <attribute name="module"/>
     <attribute name="artifact" default="ngrid-@{module}"/>
     <attribute name="version" default="${project.version}"/>
     <sequential>
       <copy todir="${repository}/io/ngrid/@{artifact}/@{version}">
-        <fileset dir="${root}/bundles/@{module}/target" includes="@{artifact}-@{version}*.jar"/>
+        <fileset dir="${root}/bundles/@{group}/@{module}/target" includes="@{artifact}-@{version}*.jar"/>
       </copy>
-      <copy file="${root}/bundles/@{module}/target/flattened.pom"
+      <copy file="${root}/bundles/@{group}/@{module}/target/flattened.pom"
             tofile="${repository}/io/ngrid/@{artifact}/@{version}/@{artifact}-@{version}.pom"/>
     </sequential>
   </macrodef>
@@ -22,7 +23,7 @@
     <property name="features" location="${repository}/io/ngrid/ngrid-features/${project.version}/ngrid-features-${project.version}"/>
     <delete dir="${repository}"/>
 
-    <publish module="kryo" version="${ngrid.kryo.version}"/>
+    <publish group="codecs" module="kryo" version="${ngrid.kryo.version}"/>
     <publish module="api" version="${ngrid.api.version}"/>
     <publish module="services" version="${ngrid.services.version}"/>
     <publish module="spi"/>
@@ -31,20 +32,20 @@
     <publish module="replication"/>
     <publish module="nqueue-storage"/>
     <publish module="node/server" artifact="ngrid-node"/>
-    <publish module="management"/>
-    <publish module="shell"/>
-    <publish module="launcher"/>
-    <publish module="metrics"/>
-    <publish module="json"/>
-    <publish module="console"/>
-    <publish module="amqp"/>
-    <publish module="jms" version="${ngrid.jms.version}"/>
-    <publish module="jakarta-jms" version="${ngrid.jms.version}"/>
-    <publish module="jms-client"/>
-    <publish module="jakarta-jms-client"/>
-    <publish module="ngrid" artifact="ngrid"/>
-    <publish module="testing"/>
-    <copy file="${root}/bundles/bom/pom.xml" tofile="${repository}/io/ngrid/ngrid-bom/${project.version}/ngrid-bom-${project.version}.pom"/>
+    <publish group="operations" module="management"/>
+    <publish group="operations" module="shell"/>
+    <publish group="operations" module="launcher"/>
+    <publish group="operations" module="metrics"/>
+    <publish group="codecs" module="json"/>
+    <publish group="operations" module="console"/>
+    <publish group="messaging" module="amqp"/>
+    <publish group="messaging" module="jms" version="${ngrid.jms.version}"/>
+    <publish group="messaging" module="jakarta-jms" version="${ngrid.jms.version}"/>
+    <publish group="messaging" module="jms-client"/>
+    <publish group="messaging" module="jakarta-jms-client"/>
+    <publish group="libraries" module="ngrid" artifact="ngrid"/>
+    <publish group="libraries" module="testing"/>
+    <copy file="${root}/bundles/libraries/bom/pom.xml" tofile="${repository}/io/ngrid/ngrid-bom/${project.version}/ngrid-bom-${project.version}.pom"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>
     <publish module="examples/consumer" artifact="ngrid-example-consumer"/>
     <publish module="examples/shop" artifact="ngrid-example-shop"/>
@@ -56,7 +57,7 @@
       <patternset includes="repository/io/ngrid/ngrid-features/*/ngrid-features-*"/>
     </unzip>
 
-    <copy file="${root}/bundles/metrics/src/main/prometheus/ngrid-alerts.yaml"
+    <copy file="${root}/bundles/operations/metrics/src/main/prometheus/ngrid-alerts.yaml"
           tofile="${repository}/io/ngrid/ngrid-metrics/${project.version}/ngrid-metrics-${project.version}-alerts.yaml"/>
 
     <checksum algorithm="SHA-1" fileext=".sha1">

@@ -33,7 +33,7 @@
     <concat destfile="${home}/THIRD-PARTY-NOTICES.txt">
       <sort>
         <fileset dir="${module}/../bundles" includes="**/src/main/resources/META-INF/THIRD-PARTY-NOTICES.txt"
-                 excludes="**/target/**,jms-client/**"/>
+                 excludes="**/target/**,messaging/jms-client/**"/>
       </sort>
     </concat>
 

@@ -86,7 +86,7 @@ class DocumentationTest {
         String api = matches(Pattern.compile("<ngrid.api.version>(.+)</"), read("pom.xml"))
                 .get(0)
                 .group(1);
-        assertThat(read("bundles/bom/pom.xml"))
+        assertThat(read("bundles/libraries/bom/pom.xml"))
                 .containsIgnoringWhitespaces("ngrid-api</artifactId><version>" + api + "<");
         assertThat(read("docs/versions.md")).contains("| " + api + " |");
     }
@@ -211,7 +211,7 @@ class DocumentationTest {
             List<String> bundles = List.of(row.group(2).replace("`", "").split(", "));
             for (MatchResult name : matches(CLASS, row.group(1))) {
                 if (bundles.stream()
-                        .noneMatch(bundle -> exists(sources, "bundles/" + bundle + "/", name.group(1), null))) {
+                        .noneMatch(bundle -> exists(sources, "/" + bundle + "/", name.group(1), null))) {
                     missing.add(name.group(1) + " in " + String.join(", ", bundles));
                 }
             }
@@ -222,7 +222,7 @@ class DocumentationTest {
     private static boolean exists(List<Path> sources, String directory, String type, String member) {
         return sources.stream()
                 .filter(source ->
-                        source.endsWith(type + ".java") && Manual.name(source).startsWith(directory))
+                        source.endsWith(type + ".java") && Manual.name(source).matches("(bundles(/\\w+)?)?" + directory + ".*"))
                 .anyMatch(source -> member == null || read(source).matches("(?s).*\\b" + member + "\\b.*"));
     }
 

@@ -20,7 +20,7 @@ class SetVersionTest {
     private static final String SCRIPT = ".ci/set-version";
     private static final List<Path> FILES =
             Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md"
-                    + "|bundles/api/bnd\\.bnd|bundles/\\w+/src/main/java/io/ngrid/\\w+/package-info\\.java");
+                    + "|bundles/api/bnd\\.bnd|bundles/[\\w/]+/src/main/java/io/ngrid/\\w+/package-info\\.java");
     private static final String CURRENT = Manual.matches(
                     Pattern.compile("(?m)^  <version>(.*)</version>"), Manual.read("pom.xml"))
             .get(0)
@@ -71,7 +71,7 @@ class SetVersionTest {
     void keepsAnApiVersionThatEqualsTheRelease() throws Exception {
         String api = Manual.matches(
                         Pattern.compile("ngrid-api</artifactId>\\s*<version>(.*)</version>"),
-                        Manual.read("bundles/bom/pom.xml"))
+                        Manual.read("bundles/libraries/bom/pom.xml"))
                 .get(0)
                 .group(1);
         run(api, 0);
@@ -84,13 +84,13 @@ class SetVersionTest {
         run("91.2.0 api", 0);
         run("91.2.0 api", 0);
 
-        for (String module : List.of("api", "services", "jms", "jakarta-jms")) {
+        for (String module : List.of("api", "services", "messaging/jms", "messaging/jakarta-jms")) {
             assertThat(copy.resolve("bundles/" + module + "/pom.xml")).content().contains("\n  <version>91.2.0<");
         }
         assertThat(copy.resolve("pom.xml"))
                 .content()
                 .contains("api.version>91.2.0<", "services.version>91.2.0<", "jms.version>91.2.0<");
-        assertThat(copy.resolve("bundles/bom/pom.xml"))
+        assertThat(copy.resolve("bundles/libraries/bom/pom.xml"))
                 .content()
                 .containsIgnoringWhitespaces("ngrid-api</artifactId><version>91.2.0<");
         assertThat(copy.resolve("bundles/api/bnd.bnd"))
@@ -98,14 +98,14 @@ class SetVersionTest {
                 .containsOnlyOnce("91.2.0")
                 .contains("Export-Package: io.ngrid.api;version=91.2.0, ", "version=1.5.0");
         assertThat(packageInfo("api")).content().contains("@Version(\"91.2.0\")");
-        assertThat(packageInfo("management")).content().doesNotContain("91.2.0");
+        assertThat(packageInfo("operations/management")).content().doesNotContain("91.2.0");
     }
 
     @Test
     void raisesOnlyTheNamedPackage() throws Exception {
         run("91.2.0 stable management", 0);
 
-        assertThat(packageInfo("management")).content().contains("@Version(\"91.2.0\")");
+        assertThat(packageInfo("operations/management")).content().contains("@Version(\"91.2.0\")");
         assertThat(packageInfo("api")).content().doesNotContain("91.2.0");
     }
 
@@ -116,7 +116,7 @@ class SetVersionTest {
     }
 
     private Path packageInfo(String name) {
-        return copy.resolve("bundles/" + name + "/src/main/java/io/ngrid/" + name + "/package-info.java");
+        return copy.resolve("bundles/" + name + "/src/main/java/io/ngrid/" + Path.of(name).getFileName() + "/package-info.java");
     }
 
     private Path copyOf(Path file) {

@@ -83,7 +83,7 @@ class StableBundlesTest {
     }
 
     private Bundle kryo() throws Exception {
-        return built("kryo", "kryo", "kryo/bnd.bnd");
+        return built("codecs/kryo", "codecs/kryo", "codecs/kryo/bnd.bnd");
     }
 
     /** The bundle {@code jms} is derived from {@code jakarta-jms}, so only its instructions are added. */
@@ -92,17 +92,17 @@ class StableBundlesTest {
                 built("api", "api", "api/bnd.bnd"),
                 built("services", "services", "services/bnd.bnd"),
                 built(
-                        "jms",
-                        "jakarta-jms",
-                        "jakarta-jms/bnd.bnd",
-                        "jms/bnd.bnd",
-                        "jms/src/main/manifests/api.MF",
-                        "jms/src/main/manifests/api11.MF"));
+                        "messaging/jms",
+                        "messaging/jakarta-jms",
+                        "messaging/jakarta-jms/bnd.bnd",
+                        "messaging/jms/bnd.bnd",
+                        "messaging/jms/src/main/manifests/api.MF",
+                        "messaging/jms/src/main/manifests/api11.MF"));
     }
 
     private Bundle built(String name, String module, String... instructions) throws Exception {
         assertThat(version(module)).isEqualTo(version(name));
-        return new Bundle(name, version(name), digest(module, instructions));
+        return new Bundle(Path.of(name).getFileName().toString(), version(name), digest(module, instructions));
     }
 
     private static String version(String module) throws IOException {
@@ -166,7 +166,7 @@ class StableBundlesTest {
 
     /** Empty for a class that is copied from a library. */
     private static Optional<Path> source(String module, String name) {
-        return Stream.of(module, "spi", "jakarta-jms-client")
+        return Stream.of(module, "spi", "messaging/jakarta-jms-client")
                 .map(root ->
                         BUNDLES.resolve(root + "/src/main/java/" + name.replaceFirst("(\\$.*)?\\.class$", ".java")))
                 .filter(Files::exists)

@@ -70,7 +70,7 @@ enum ClientLibrary {
     }
 
     private Path built(String file) {
-        return Path.of("../../bundles", module, "target", file);
+        return Path.of("../../bundles/messaging", module, "target", file);
     }
 
     static List<Path> testClassPath() {
