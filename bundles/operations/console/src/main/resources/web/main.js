@@ -25,7 +25,6 @@ import { topicsView } from "./views/topics.js";
 /** @import {Context, Overview, Session, View} from "./core/types.js" */
 
 const REFRESH_MILLIS = 2_000;
-const ROLES = ["viewer", "manager", "admin"];
 
 /** @type {Record<string, (context: Context) => View>} */
 const LISTS = {
@@ -107,8 +106,8 @@ function navigate() {
   const entering = key !== current?.key;
   if (entering) {
     leave();
-    const rank = ROLES.indexOf(session.role);
-    const view = views[section]({ name, redraw, changed, may: (role) => rank >= ROLES.indexOf(role) });
+    const { routes } = session;
+    const view = views[section]({ name, redraw, changed, may: (path) => routes.includes(`POST ${path}`) });
     current = { key, section, name, view };
     void refresh();
     redraw();

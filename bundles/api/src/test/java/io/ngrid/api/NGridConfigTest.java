@@ -17,7 +17,7 @@ class NGridConfigTest {
     void componentsAreFrozen() {
         assertThat(NGridConfig.class.getRecordComponents())
                 .extracting(RecordComponent::getName)
-                .as("NGridConfig is frozen; define a new setting in NodeOptions in the node bundle")
+                .as("NGridConfig is frozen; define a new setting in NodeSettings in the node bundle")
                 .containsExactly(
                         "cluster",
                         "nodeId",

@@ -1,7 +1,7 @@
 // The results of the HTTP API, as described in docs/http-api.md, and the contract between the frame and its views.
 
 /** @typedef {"viewer" | "manager" | "admin"} Role */
-/** @typedef {{user: string, role: Role}} Session */
+/** @typedef {{user: string, role: Role, routes: string[]}} Session */
 /** @typedef {{samples: number, p50Micros: number, p90Micros: number, p99Micros: number, maxMicros: number}} Latency */
 /** @typedef {{format: "TEXT" | "JSON" | "HEX", text: string, sizeBytes: number, truncated: boolean, note: string}} Content */
 /** @typedef {{name: string, keyCodec: string, valueCodec: string, size: number, bytes: number, ttlMillis: number, memoryBytes: number}} MapSummary */
@@ -112,7 +112,7 @@
  * What the frame offers to a view.
  * @typedef {object} Context
  * @property {string} name the queue, topic, map or connection in the address
- * @property {(role: Role) => boolean} may whether the user has a role
+ * @property {(path: string) => boolean} may whether the user's role permits a POST to a route
  * @property {() => void} redraw
  * @property {() => void} changed reports that the user has changed something, or may have
  */

@@ -43,7 +43,7 @@ export function settingsCard(context, kind, resource, retry) {
   return card(
     "Settings",
     current &&
-      context.may("admin") &&
+      context.may(`${kind}/set`) &&
       button("Edit", () => withFields(kind, (fields) => edit(context, kind, fields, current)), {
         label: "Edit settings",
       }),
@@ -110,7 +110,7 @@ export function createButton(context, kind) {
         return `${values[kind]}: ${result}.`;
       },
     });
-  return context.may("manager") && button(`New ${kind}`, () => withFields(kind, create), { icon: "plus" });
+  return context.may(`${kind}/create`) && button(`New ${kind}`, () => withFields(kind, create), { icon: "plus" });
 }
 
 /**
@@ -135,7 +135,7 @@ export function deleteButton(context, kind, contents) {
         return `Deleted ${kind} ${shown}.${heldRemark(result)}`;
       },
     });
-  return context.may("admin") && button("Delete", remove, { kind: "danger", label: `Delete ${kind}` });
+  return context.may(`${kind}/delete`) && button("Delete", remove, { kind: "danger", label: `Delete ${kind}` });
 }
 
 /** @type {(context: Context, kind: Kind) => string} */

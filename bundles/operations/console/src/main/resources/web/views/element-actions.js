@@ -97,12 +97,10 @@ export function elementActions(context, elements, done) {
       each("move", `Moved ${subject} to ${displayName(target)}.`, target),
     );
 
-  return (
-    context.may("manager") && [
-      state === "DEAD" && button("Retry", retry, { kind: "primary" }),
-      state === "SCHEDULED" && button("Deliver now", deliver, { kind: "primary" }),
-      button("Move", move),
-      button("Delete", remove, { kind: "danger" }),
-    ]
-  );
+  return [
+    context.may("element/retry") && state === "DEAD" && button("Retry", retry, { kind: "primary" }),
+    context.may("element/deliver") && state === "SCHEDULED" && button("Deliver now", deliver, { kind: "primary" }),
+    context.may("element/move") && button("Move", move),
+    context.may("element/delete") && button("Delete", remove, { kind: "danger" }),
+  ];
 }

@@ -109,9 +109,10 @@ export function elementBrowser(context) {
       ),
       cell: ({ sequence }) => checkbox(`Select element ${sequence}`, [sequence]),
     };
+    const selectable = ["retry", "deliver", "move", "delete"].some((action) => context.may(`element/${action}`));
     return table(
       "Elements",
-      [...(context.may("manager") ? [selection] : []), ...elementColumns(state.id, elements)],
+      [...(selectable ? [selection] : []), ...elementColumns(state.id, elements)],
       elements,
       ({ sequence }) => sequence,
     );
@@ -136,10 +137,10 @@ export function elementBrowser(context) {
       button("Reload", context.changed, { kind: "quiet", icon: "reload" }),
       state === "DEAD" && queue.dead > 0 && h("a.button", { href: causesLink() }, "Group by cause"),
       state === "DEAD" &&
-        queue.dead > 0 &&
-        context.may("manager") && [
-          button("Retry all", () => redrive(context, queue.dead), { kind: "push" }),
-          deadLetterQueue &&
+        queue.dead > 0 && [
+          context.may("queue/redrive") && button("Retry all", () => redrive(context, queue.dead), { kind: "push" }),
+          context.may("queue/purge") &&
+            deadLetterQueue &&
             button("Delete all", () => purgeDeadLetters(context, deadLetterQueue, queue.dead), { kind: "danger" }),
         ],
     ];

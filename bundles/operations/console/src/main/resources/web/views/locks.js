@@ -55,7 +55,7 @@ function list(context, all) {
     null,
     h("div.toolbar", null, filterField("Filter by name, node or owner")),
     rows.length > 0
-      ? pagedTable("Locks", context.may("admin") ? [...COLUMNS, actions] : COLUMNS, rows, (lock) => lock.name)
+      ? pagedTable("Locks", context.may("lock/break") ? [...COLUMNS, actions] : COLUMNS, rows, (lock) => lock.name)
       : all.length > 0
         ? empty("No lock matches", "Change the filter to see more.")
         : empty("No locks are held", "A lock or singleton appears here while a node holds it."),

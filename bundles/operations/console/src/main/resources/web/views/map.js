@@ -40,7 +40,7 @@ export function mapView(context) {
 
   /** Text can be written only with some codecs. */
   const writable = () =>
-    context.may("manager") &&
+    context.may("map/put") &&
     [summary.data?.map.keyCodec, summary.data?.map.valueCodec].every((codec) => TEXT_CODECS.includes(codec ?? ""));
 
   /**
@@ -67,7 +67,8 @@ export function mapView(context) {
             "div.row",
             null,
             editable(entry) && button("Edit", () => edit(context, entry)),
-            button("Remove", () => remove(context, entry.key, panel.close), { kind: "danger" }),
+            context.may("map/remove") &&
+              button("Remove", () => remove(context, entry.key, panel.close), { kind: "danger" }),
           ),
       ]),
     );
@@ -96,7 +97,7 @@ export function mapView(context) {
             h("a", { href: link("events", "", { q: map }) }, "events"),
           ],
           writable() && button("Put", () => put(context), { icon: "plus" }),
-          context.may("manager") && button("Clear", () => clear(context, size), { kind: "danger" }),
+          context.may("map/clear") && button("Clear", () => clear(context, size), { kind: "danger" }),
           deleteButton(context, "map", size > 0 ? entries(size) : ""),
         ),
         h(

@@ -33,7 +33,7 @@ export function nodesView(context) {
           null,
           table(
             "Members",
-            context.may("admin") ? [...members, actions] : members,
+            ["cluster/promote", "cluster/transfer-leadership"].some(context.may) ? [...members, actions] : members,
             nodes,
             (node) => node.node,
             "stacked",
@@ -66,8 +66,10 @@ export function nodesView(context) {
  */
 function action(context, { node, state, role }) {
   if (state !== "FOLLOWER" && state !== "CONNECTED") return [];
-  if (role === "LEARNER") return button("Promote", () => promote(context, node), { label: `Promote ${node}` });
-  return role === "VOTER"
+  if (role === "LEARNER" && context.may("cluster/promote")) {
+    return button("Promote", () => promote(context, node), { label: `Promote ${node}` });
+  }
+  return role === "VOTER" && context.may("cluster/transfer-leadership")
     ? button("Make leader", () => transfer(context, node), { label: `Make leader: ${node}` })
     : [];
 }

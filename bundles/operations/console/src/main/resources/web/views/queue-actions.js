@@ -14,15 +14,17 @@ import { button } from "../parts/widgets.js";
  * @param {Queue} queue
  */
 export function queueActions(context, queue) {
-  if (!context.may("manager")) return [];
   const size = sizeOf(queue);
   const contents = size + queue.dead > 0 ? `${plural(size, "element")} and ${plural(queue.dead, "dead letter")}` : "";
   return [
-    TEXT_CODECS.includes(queue.codec) && !queue.source && button("Offer", () => offer(context), { icon: "plus" }),
+    context.may("queue/offer") &&
+      TEXT_CODECS.includes(queue.codec) &&
+      !queue.source &&
+      button("Offer", () => offer(context), { icon: "plus" }),
     queue.paused
-      ? button("Resume", () => resume(context), { icon: "play", kind: "primary" })
-      : button("Pause", () => pause(context), { icon: "pause" }),
-    button("Purge", () => purge(context, size), { kind: "danger" }),
+      ? context.may("queue/resume") && button("Resume", () => resume(context), { icon: "play", kind: "primary" })
+      : context.may("queue/pause") && button("Pause", () => pause(context), { icon: "pause" }),
+    context.may("queue/purge") && button("Purge", () => purge(context, size), { kind: "danger" }),
     !queue.source && deleteButton(context, "queue", contents),
   ];
 }

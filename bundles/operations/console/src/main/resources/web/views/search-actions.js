@@ -16,7 +16,7 @@ const DONE = { RETRY: "Retried", MOVE: "Moved", DELETE: "Deleted" };
  * @param {SearchStatus} status
  */
 export function searchActions(context, search, { phase, matches, truncated, query }) {
-  if (phase !== "SEARCHED" || matches === 0 || !context.may("manager")) return [];
+  if (phase !== "SEARCHED" || matches === 0 || !context.may("search/apply")) return [];
   const dead = search.causes.data?.causes.reduce((sum, cause) => sum + cause.count, 0);
   const allDead = dead === matches || query.groups.join() === "DEAD";
   const subject = plural(matches, allDead ? "dead letter" : "element");

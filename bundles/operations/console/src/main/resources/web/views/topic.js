@@ -62,13 +62,13 @@ function actions(context, topic) {
     durable.length > 0
       ? `${plural(durable.length, "durable subscription")} and their ${plural(elements, "element")}`
       : "";
-  return (
-    context.may("manager") && [
-      TEXT_CODECS.includes(topic.codec) && button("Publish", () => publish(context), { icon: "plus" }),
-      button("Subscribe", () => subscribe(context)),
-      deleteButton(context, "topic", contents),
-    ]
-  );
+  return [
+    context.may("topic/publish") &&
+      TEXT_CODECS.includes(topic.codec) &&
+      button("Publish", () => publish(context), { icon: "plus" }),
+    context.may("topic/subscribe") && button("Subscribe", () => subscribe(context)),
+    deleteButton(context, "topic", contents),
+  ];
 }
 
 /** @param {Context} context */

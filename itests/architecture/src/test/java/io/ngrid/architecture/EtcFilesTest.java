@@ -8,6 +8,7 @@ import io.ngrid.amqp.Permission;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Settings;
 import java.io.IOException;
@@ -109,6 +110,7 @@ class EtcFilesTest {
                     outcome(kind, "no.such.key", BASE_CONTENT.get(kind) + "no.such.key = x", StandardCharsets.UTF_8);
             TreeSet<String> keys = new TreeSet<>(List.of(error.split("allowed: the keys ", 2)[1].split(", ")));
             rows().stream().filter(row -> row.kind().equals(kind)).map(Row::key).forEach(keys::remove);
+            NodeSettings.optionKeys().forEach(keys::remove); // these have no setter that could be the wrong one
             assertThat(keys)
                     .as("keys of a " + kind + " without a row in spellings.txt")
                     .isEmpty();
@@ -274,7 +276,7 @@ class EtcFilesTest {
     private static Object parse(String kind, Map<String, Object> properties) throws ReflectiveOperationException {
         ConfigFile file = new ConfigFile(properties);
         return switch (kind) {
-            case "node" -> parse("io.ngrid.node.osgi.NodeSettings", ConfigFile.class, file);
+            case "node" -> parse("io.ngrid.node.osgi.NodeConfigParser", ConfigFile.class, file);
             case "jms" -> parse("io.ngrid.jms.JmsSettings", ConfigFile.class, file);
             case "amqp" -> call(parse("io.ngrid.amqp.osgi.AmqpFile", Map.class, properties), "config");
             default ->

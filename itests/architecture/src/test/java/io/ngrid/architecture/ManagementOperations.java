@@ -20,7 +20,7 @@ import java.util.Set;
 final class ManagementOperations {
     record Row(Set<ManagedNode.Effect> effects, List<String> calls) {}
 
-    /** Calls that fail for every role: a create with other settings, and a recovery, or its dry run, while there is a leader. */
+    /** Calls that fail for every role: a create with other settings, a wrong confirmation, and a recovery, or its dry run, while there is a leader. */
     static final List<String> REFUSED = List.of(
             "queue-create --element-ttl 1h q",
             "Cluster.createQueue q element.ttl=1h",
@@ -35,6 +35,8 @@ final class ManagementOperations {
             "Topic.subscribe s filter=a=b",
             "POST topic/subscribe topic=t name=s filter=a=b",
             "queue-create --topic t q",
+            "Cluster.applyPolicies * 0",
+            "POST policy/apply confirm=2",
             "release-install DIR/export",
             "Node.installRelease DIR/export ",
             "force-recover",
@@ -80,7 +82,9 @@ final class ManagementOperations {
                     "Cluster.showTemporaryQueue TEMPORARY 0",
                     "GET queue queue=TEMPORARY"),
             reads("policy-list", "policy-apply --dry-run", "policy-apply --force other"),
-            row(SETTINGS, "policy-apply --force"),
+            reads("Cluster.showPolicies", "Cluster.showPolicyChanges *", "Cluster.readPolicyChanges *"),
+            reads("GET policies", "GET policy/changes", "POST policy/apply queues=other confirm=0"),
+            row(SETTINGS, "policy-apply --force", "Cluster.applyPolicies * 1", "POST policy/apply confirm=1"),
             row(CREATION, "queue-create orders/eu", "topic-create news/eu", "topic-subscribe t app/1.daily"),
             reads("gateway-info", "connection-list", "connection-list --json", "connection-info CONNECTION"),
             reads("Gateway(fake).findConnections alice", "Gateway(fake).showConnection CONNECTION"),

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Access to the manual and to the repository files that it describes. */
 final class Manual {
-    static final Path ROOT = ConfigurationPageTest.root();
+    static final Path ROOT = root();
 
     private static final List<Path> FILES = listFiles();
 
@@ -47,6 +47,11 @@ final class Manual {
 
     static List<MatchResult> matches(Pattern pattern, String text) {
         return pattern.matcher(text).results().toList();
+    }
+
+    private static Path root() {
+        Path here = Path.of("").toAbsolutePath();
+        return Files.exists(here.resolve("docs")) ? here : here.resolve("../..").normalize();
     }
 
     private static List<Path> listFiles() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code itests/bin/raft-timeouts} patches a copy of a class that may change or be renamed, and no build runs the script. */
 class RaftTimeoutsTest {
-    private static final Path ROOT = ConfigurationPageTest.root();
+    private static final Path ROOT = Manual.ROOT;
 
     @Test
     void patchStillApplies() throws IOException {

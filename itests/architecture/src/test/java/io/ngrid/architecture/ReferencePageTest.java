@@ -7,12 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,39 +15,36 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference.md lists exactly the commands and options of the product, with their roles. */
+/** docs/reference.md lists exactly the commands and options of the product. */
 class ReferencePageTest {
     private static final String COMMAND = "org.apache.karaf.shell.api.action.Command";
     private static final String OPTION = "org.apache.karaf.shell.api.action.Option";
 
-    private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\| `ngrid:([a-z-]+)([^`]*)` \\| (\\w+) \\|");
+    private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\| `ngrid:([a-z-]+)([^`]*)`");
     private static final Pattern OPTION_NAME = Pattern.compile("--[a-z-]+");
 
     private final String page = read("docs/reference.md");
 
-    private record Command(String role, Set<String> options) {}
-
     @Test
-    void listsEveryCommandWithItsOptionsAndRole() throws IOException {
-        Properties roles = acl("org.apache.karaf.command.acl.ngrid.cfg");
-        Map<String, Command> actual = new TreeMap<>();
+    void listsEveryCommandWithItsOptions() {
+        Map<String, Set<String>> actual = new TreeMap<>();
         for (JavaClass type : new ClassFileImporter().importPackages("io.ngrid.shell")) {
             if (type.isAnnotatedWith(COMMAND)) {
                 String name =
                         (String) type.getAnnotationOfType(COMMAND).get("name").orElseThrow();
-                actual.put(name, new Command(roles.getProperty(name), options(type)));
+                actual.put(name, options(type));
             }
         }
 
-        Map<String, Command> documented = new TreeMap<>();
+        Map<String, Set<String>> documented = new TreeMap<>();
         for (MatchResult row : matches(COMMAND_ROW, page)) {
             // The set commands refer to the options of the preceding create commands.
             Set<String> options = row.group(2).contains("[OPTIONS]")
-                    ? documented.get(row.group(1).replace("-set", "-create")).options()
+                    ? documented.get(row.group(1).replace("-set", "-create"))
                     : matches(OPTION_NAME, row.group(2)).stream()
                             .map(MatchResult::group)
                             .collect(toCollection(TreeSet::new));
-            documented.put(row.group(1), new Command(row.group(3), options));
+            documented.put(row.group(1), options);
         }
 
         assertThat(documented).isNotEmpty().containsExactlyInAnyOrderEntriesOf(actual);
@@ -72,15 +64,5 @@ class ReferencePageTest {
                 .map(field ->
                         (String) field.getAnnotationOfType(OPTION).get("name").orElseThrow())
                 .collect(toCollection(TreeSet::new));
-    }
-
-    /** Empty if the feature installs no such file. */
-    static Properties acl(String name) throws IOException {
-        Path file = Manual.ROOT.resolve("features/src/main/etc").resolve(name);
-        Properties roles = new Properties();
-        if (Files.exists(file)) {
-            roles.load(new StringReader(read(file)));
-        }
-        return roles;
     }
 }

@@ -14,7 +14,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
-import io.ngrid.node.loop.NodeOptions;
+import io.ngrid.node.settings.NodeSettings;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -76,7 +76,7 @@ public final class TestNode implements AutoCloseable {
                     "a test node is alone, so it allows no peers and no replication.quorum above 1;"
                             + " for a cluster, start several nodes with NGridNodes.start");
         }
-        NodeOptions.check(config);
+        NodeSettings.checkOptions(config);
         return new TestNode(config);
     }
 

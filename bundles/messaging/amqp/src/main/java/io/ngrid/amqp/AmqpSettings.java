@@ -1,18 +1,22 @@
 package io.ngrid.amqp;
 
+import io.ngrid.amqp.AmqpConfig.Builder;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.ConfigKey;
+import io.ngrid.spi.settings.ConfigKey.Section;
 import io.ngrid.spi.settings.Value;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the keys of {@code io.ngrid.amqp.cfg} into a builder. {@link AmqpConfig} checks the ranges. */
+/**
+ * Declares the keys of {@code io.ngrid.amqp.cfg}, and reads them into a builder. {@link AmqpConfig} has the defaults, and checks the ranges.
+ * After a change, run {@code itests/bin/generate}.
+ */
 final class AmqpSettings {
     private static final String STRICT = "strict.access";
     private static final Pattern ROLE_KEY =
@@ -25,6 +29,180 @@ final class AmqpSettings {
     private static final Value<List<String>> PATTERNS =
             Value.wordOr("none", List.of(), Value.list("patterns, separated by commas", ",;"));
 
+    private static final AmqpConfig DEFAULTS =
+            AmqpConfig.builder().authenticator((user, password) -> Set.of()).build();
+
+    /** All keys, in the order of the manual and of the shipped file. */
+    static final List<Section<Builder>> SECTIONS = List.of(
+            new Section<>(
+                    "Address and encryption",
+                    ConfigKey.withoutComment("host", Value.text("a host name or address"), Builder::host)
+                            .byDefault(DEFAULTS.host())
+                            .within("local name or address")
+                            .described("Listen address. Beyond loopback it requires TLS or `insecure`."),
+                    ConfigKey.withoutComment("port", PORT, Builder::port)
+                            .byDefault(DEFAULTS.port())
+                            .within("0 to 65535, `off`")
+                            .described("TCP port; 0 picks a free one. With `off`, the server serves only this"
+                                    + " container's JMS factories."),
+                    ConfigKey.of("tls.certificate", Value.PATH, Builder::tlsCertificate)
+                            .within("file")
+                            .described("The server's certificate, in [PEM or PKCS12](#tls). It enables"
+                                    + " [TLS](security.md#amqp-and-jms)."),
+                    ConfigKey.of("tls.key", Value.PATH, Builder::tlsKey)
+                            .within("file")
+                            .described("The private key, if not in `tls.certificate`."),
+                    ConfigKey.of("tls.trusted", Value.PATH, Builder::tlsTrusted)
+                            .within("file")
+                            .described("If set, clients also need a certificate from one of these CAs."),
+                    ConfigKey.of("tls.password.file", Value.PATH, Builder::tlsPasswordFile)
+                            .within("file")
+                            .described("A file whose first line is the PKCS12 password."),
+                    ConfigKey.<Builder, String[]>withoutComment("tls.protocols", JDK_NAMES, Builder::tlsProtocols)
+                            .within("JDK names")
+                            .described("Allowed TLS versions. Empty: the JDK's defaults."),
+                    ConfigKey.<Builder, String[]>withoutComment("tls.ciphers", JDK_NAMES, Builder::tlsCiphers)
+                            .within("JDK names")
+                            .described("Allowed cipher suites. Empty: the JDK's defaults."),
+                    ConfigKey.withoutComment("insecure", Value.FLAG, Builder::insecure)
+                            .byDefault(DEFAULTS.insecure())
+                            .described("Allows unencrypted passwords and messages beyond loopback. Use it only on a"
+                                    + " trusted network.")),
+            new Section<>(
+                    "Logins and permissions",
+                    ConfigKey.<Builder>readSeparately("realm")
+                            .byDefault("karaf")
+                            .within("name")
+                            .described("The JAAS realm that checks users. The users of the realm `karaf` are in"
+                                    + " `users.properties`."),
+                    ConfigKey.withoutComment("login.check.interval", Value.DURATION, Builder::loginCheckInterval)
+                            .byDefault(DEFAULTS.loginCheckInterval())
+                            .within("`0` to `1d`")
+                            .described("How often the logins of open connections are checked again. `0` turns the"
+                                    + " checks off."),
+                    ConfigKey.withoutComment(STRICT, Value.FLAG, Builder::strictAccess)
+                            .byDefault(DEFAULTS.strictAccess())
+                            .shippedAs("true")
+                            .described(
+                                    "Enables the [strict rules](amqp.md#security): an empty permission grants"
+                                            + " nothing, only roles named exactly `admin` and `manager` get the permissions of"
+                                            + " those roles, and another user's subscription needs the permission on its name."),
+                    ConfigKey.<Builder>readSeparately("role.admin.send")
+                            .byDefault("*")
+                            .within("patterns, `none`")
+                            .described("The queues and topics that a role may send to; `*` matches any characters. Add"
+                                    + " lines for your own roles, such as `role.shop.send = orders, orders.*`."),
+                    ConfigKey.<Builder>readSeparately("role.admin.consume")
+                            .byDefault("*")
+                            .within("patterns, `none`")
+                            .described("The queues and topics that a role may consume from, browse or subscribe to."),
+                    ConfigKey.<Builder>readSeparately("role.admin.create")
+                            .byDefault("*")
+                            .within("patterns, `none`")
+                            .described("The queues and topics that a role may create."),
+                    ConfigKey.<Builder>readSeparately("role.manager.send")
+                            .byDefault("*")
+                            .within("patterns, `none`")
+                            .described("The queues and topics that a manager may send to."),
+                    ConfigKey.<Builder>readSeparately("role.manager.consume")
+                            .byDefault("*")
+                            .within("patterns, `none`")
+                            .described("The queues and topics that a manager may consume from."),
+                    ConfigKey.withoutComment("auto.create", Value.FLAG, Builder::autoCreate)
+                            .byDefault(DEFAULTS.autoCreate())
+                            .described("Whether a client with the permission creates a queue or topic by using it.")),
+            new Section<>(
+                    "Deliveries and timeouts",
+                    ConfigKey.withoutComment("deduplicate.by.message.id", Value.FLAG, Builder::deduplicateByMessageId)
+                            .byDefault(DEFAULTS.deduplicateByMessageId())
+                            .described("Whether a message without a deduplication property is deduplicated by its"
+                                    + " message ID."),
+                    ConfigKey.withoutComment("redelivery.delay", Value.DURATION, Builder::redeliveryDelay)
+                            .byDefault(DEFAULTS.redeliveryDelay())
+                            .within("`0` to `1d`")
+                            .described("The delay after a message's second failed delivery. It doubles with each"
+                                    + " further one."),
+                    ConfigKey.withoutComment("redelivery.delay.max", Value.DURATION, Builder::redeliveryDelayMax)
+                            .byDefault(DEFAULTS.redeliveryDelayMax())
+                            .within("`redelivery.delay` to `1d`")
+                            .described("The limit up to which `redelivery.delay` doubles."),
+                    ConfigKey.withoutComment("redelivery.delay.first", Value.DURATION, Builder::redeliveryDelayFirst)
+                            .byDefault(DEFAULTS.redeliveryDelayFirst())
+                            .within("`0` to `1d`")
+                            .described("The delay after a message's first failed delivery. The other two settings do"
+                                    + " not affect it."),
+                    ConfigKey.withoutComment("lease", Value.DURATION, Builder::lease)
+                            .byDefault(DEFAULTS.lease())
+                            .within("`1s` to `1h`")
+                            .described("The time until held messages return if the server's process dies. A value"
+                                    + " above `10s` acts as `10s`."),
+                    ConfigKey.withoutComment("handshake.timeout", Value.DURATION, Builder::handshakeTimeout)
+                            .byDefault(DEFAULTS.handshakeTimeout())
+                            .within("`100ms` to `1h`")
+                            .described("The time for TLS, the login and opening the connection."),
+                    ConfigKey.withoutComment("idle.timeout", Value.DURATION, Builder::idleTimeout)
+                            .byDefault(DEFAULTS.idleTimeout())
+                            .within("`200ms` to `1h`")
+                            .described("The silence after which a connection is closed."),
+                    ConfigKey.withoutComment("transaction.timeout", Value.DURATION, Builder::transactionTimeout)
+                            .byDefault(DEFAULTS.transactionTimeout())
+                            .within("`100ms` to `1d`")
+                            .described("The time after its first send at which an open transaction is rolled back."),
+                    ConfigKey.withoutComment("outage.timeout", Value.DURATION, Builder::outageTimeout)
+                            .byDefault(DEFAULTS.outageTimeout())
+                            .within("`0` to `1d`")
+                            .described("How long the node may be unable to commit before remote clients are closed and"
+                                    + " refused, so that they fail over. With `0`, they wait.")),
+            new Section<>(
+                    "Limits",
+                    ConfigKey.withoutComment("frame.size.max", SIZE, Builder::frameSizeMax)
+                            .byDefault(Value.formatSize(DEFAULTS.frameSizeMax()))
+                            .within("4K to 1M")
+                            .described("The largest frame."),
+                    ConfigKey.withoutComment("message.size.max", SIZE, Builder::messageSizeMax)
+                            .byDefault(Value.formatSize(DEFAULTS.messageSizeMax()))
+                            .within("1K to 16M")
+                            .described("The largest encoded message."),
+                    ConfigKey.withoutComment("buffer.max", SIZE, Builder::bufferMax)
+                            .within("4 times `message.size.max` to 1T")
+                            .described("Memory for the messages of all connections. Empty: an eighth of the heap, from"
+                                    + " 64M to 256M."),
+                    ConfigKey.withoutComment("connections.max", NUMBER, Builder::connectionsMax)
+                            .byDefault(DEFAULTS.connectionsMax())
+                            .within("1 to 1000000")
+                            .described("The maximum number of connections, excluding the JMS factories' own logins."),
+                    ConfigKey.withoutComment("handshakes.max", NUMBER, Builder::handshakesMax)
+                            .byDefault(DEFAULTS.handshakesMax())
+                            .within("1 to 1000000")
+                            .described("The maximum number of connections that have not logged in, per port."),
+                    ConfigKey.withoutComment("sessions.max", NUMBER, Builder::sessionsMax)
+                            .byDefault(DEFAULTS.sessionsMax())
+                            .within("1 to 32768")
+                            .described("The maximum number of sessions of a connection."),
+                    ConfigKey.withoutComment("links.max", NUMBER, Builder::linksMax)
+                            .byDefault(DEFAULTS.linksMax())
+                            .within("1 to 65536")
+                            .described("The maximum number of producers and consumers of a connection."),
+                    ConfigKey.withoutComment("transactions.max", NUMBER, Builder::transactionsMax)
+                            .byDefault(DEFAULTS.transactionsMax())
+                            .within("1 to 65536")
+                            .described("The maximum number of open transactions of a connection."),
+                    ConfigKey.withoutComment("temporary.max", NUMBER, Builder::temporaryMax)
+                            .byDefault(DEFAULTS.temporaryMax())
+                            .within("0 to 65536")
+                            .described("The maximum number of temporary destinations and non-durable subscriptions of"
+                                    + " a connection."),
+                    ConfigKey.withoutComment("subscriber.backlog.max", SIZE, Builder::subscriberBacklogMax)
+                            .byDefault(Value.formatSize(DEFAULTS.subscriberBacklogMax()))
+                            .within("64K to 1T")
+                            .described("Size of the messages that a non-durable subscription holds. Beyond it, the"
+                                    + " oldest are dropped."),
+                    ConfigKey.withoutComment("selector.length.max", NUMBER, Builder::selectorLengthMax)
+                            .byDefault(DEFAULTS.selectorLengthMax())
+                            .within("1 to 3000")
+                            .described("The maximum number of characters of a subscription's selector. Other selectors"
+                                    + " have [fixed limits](limits.md#amqp).")));
+
     private final ConfigFile file;
 
     private AmqpSettings(ConfigFile file) {
@@ -32,7 +210,7 @@ final class AmqpSettings {
     }
 
     /** The settings may include the properties that Karaf adds, which lead to the file and its unset variables. */
-    static void read(Map<String, String> settings, AmqpConfig.Builder config, Grants grants) {
+    static void read(Map<String, String> settings, Builder config, Grants grants) {
         Map<String, String> stripped = new HashMap<>();
         settings.forEach((key, value) -> stripped.put(key.strip(), value));
         AmqpSettings reader = new AmqpSettings(new ConfigFile(stripped));
@@ -40,42 +218,11 @@ final class AmqpSettings {
         reader.file.otherKeys().forEach(key -> reader.readRole(key, grants));
     }
 
-    private void readFixedKeys(AmqpConfig.Builder config) {
-        set("host", Value.text("a host name or address"), config::host);
-        set("port", PORT, config::port);
-        set("insecure", Value.FLAG, config::insecure);
-        setPath("tls.certificate", config::tlsCertificate);
-        setPath("tls.key", config::tlsKey);
-        setPath("tls.trusted", config::tlsTrusted);
-        setPath("tls.password.file", config::tlsPasswordFile);
-        set("tls.protocols", JDK_NAMES, config::tlsProtocols);
-        set("tls.ciphers", JDK_NAMES, config::tlsCiphers);
-        set("frame.size.max", SIZE, config::frameSizeMax);
-        set("message.size.max", SIZE, config::messageSizeMax);
-        set("buffer.max", SIZE, config::bufferMax);
-        set("connections.max", NUMBER, config::connectionsMax);
-        set("handshakes.max", NUMBER, config::handshakesMax);
-        set("sessions.max", NUMBER, config::sessionsMax);
-        set("links.max", NUMBER, config::linksMax);
-        set("transactions.max", NUMBER, config::transactionsMax);
-        set("temporary.max", NUMBER, config::temporaryMax);
-        set("subscriber.backlog.max", SIZE, config::subscriberBacklogMax);
-        set("selector.length.max", NUMBER, config::selectorLengthMax);
-        set("handshake.timeout", Value.DURATION, config::handshakeTimeout);
-        set("idle.timeout", Value.DURATION, config::idleTimeout);
-        set("outage.timeout", Value.DURATION, config::outageTimeout);
-        set("transaction.timeout", Value.DURATION, config::transactionTimeout);
-        set("lease", Value.DURATION, config::lease);
-        set("redelivery.delay", Value.DURATION, config::redeliveryDelay);
-        set("redelivery.delay.max", Value.DURATION, config::redeliveryDelayMax);
-        set("redelivery.delay.first", Value.DURATION, config::redeliveryDelayFirst);
-        set("login.check.interval", Value.DURATION, config::loginCheckInterval);
-        set("deduplicate.by.message.id", Value.FLAG, config::deduplicateByMessageId);
-        set("auto.create", Value.FLAG, config::autoCreate);
-        if (file.has(STRICT)) {
-            // The default is the less safe value, so a variable that was left empty must not select it.
-            config.strictAccess(Optional.ofNullable(file.readWithoutComment(STRICT, Value.FLAG))
-                    .orElseThrow(() -> file.error(STRICT, "is empty; set it to true or false", null)));
+    private void readFixedKeys(Builder config) {
+        SECTIONS.forEach(section -> section.keys().forEach(key -> key.reader().accept(file, config)));
+        // The default is the less safe value, so a variable that was left empty must not select it.
+        if (file.has(STRICT) && file.read(STRICT, Value.FLAG) == null) {
+            throw file.error(STRICT, "is empty; set it to true or false", null);
         }
     }
 
@@ -92,13 +239,5 @@ final class AmqpSettings {
         } else {
             grants.put(role.group(1), permission, patterns);
         }
-    }
-
-    private <T> void set(String key, Value<T> kind, Consumer<T> setting) {
-        Optional.ofNullable(file.readWithoutComment(key, kind)).ifPresent(setting);
-    }
-
-    private void setPath(String key, Consumer<Path> setting) {
-        Optional.ofNullable(file.read(key, Value.PATH)).ifPresent(setting);
     }
 }

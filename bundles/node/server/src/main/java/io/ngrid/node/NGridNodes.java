@@ -5,9 +5,9 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.loop.NodeDependencies;
-import io.ngrid.node.loop.NodeOptions;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.storage.StorageFactory;
@@ -30,7 +30,7 @@ public final class NGridNodes {
      *     {@linkplain NGridConfig#options option} is invalid
      */
     public static void check(NGridConfig config) {
-        NodeOptions.check(config);
+        NodeSettings.checkOptions(config);
         if (config.insecure() || config.tls().isOn()) {
             return;
         }

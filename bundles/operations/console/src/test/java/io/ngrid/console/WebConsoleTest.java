@@ -153,7 +153,10 @@ class WebConsoleTest {
                 TestConsole.FORM);
 
         assertThat(console.send(login).ok().toString())
-                .isEqualTo("{\"node\":null,\"role\":\"viewer\",\"user\":\"viewer\"}");
+                .startsWith("{\"node\":null,\"role\":\"viewer\",\"routes\":[\"GET overview\",")
+                .contains("\"POST search/start\"")
+                .doesNotContain("queue/purge", "policy/changes")
+                .endsWith("],\"user\":\"viewer\"}");
         assertThat(console.get("overview", "").error()).isEqualTo("503 no-node");
     }
 

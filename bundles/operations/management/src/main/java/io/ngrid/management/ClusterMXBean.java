@@ -109,4 +109,21 @@ public interface ClusterMXBean {
     String breakLock(
             @Description("Name of the lock or singleton.") String name,
             @Description("Token of the holder, as Locks shows it; 0 for any holder.") long token);
+
+    @Description(
+            value = "Shows this node's policies for the queues that clients create; the first match applies.",
+            reads = true)
+    String showPolicies();
+
+    @Description(value = "Shows what applyPolicies would change or discard, and the number to confirm.", reads = true)
+    String showPolicyChanges(@Description("Name of a queue, with * for any text.") String queues);
+
+    @Description(value = "Returns what applyPolicies would change or discard, as structured data.", reads = true)
+    List<PolicyChangeInfo> readPolicyChanges(@Description("Name of a queue, with * for any text.") String queues);
+
+    @Description(
+            "WARNING: can lose data. Applies this node's policies to the existing queues that clients have created.")
+    String applyPolicies(
+            @Description("Name of a queue, with * for any text.") String queues,
+            @Description("Number of queues to change, as showPolicyChanges shows it.") long confirmedQueues);
 }

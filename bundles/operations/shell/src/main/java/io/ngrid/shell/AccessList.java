@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.Operations;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Dictionary;
@@ -12,8 +13,8 @@ import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 
 /**
- * Enforces a role for commands that the container's ACL does not list. Karaf lets any user run those, and an upgrade
- * does not update the ACL file of an older version.
+ * Enforces the role in {@link Operations} for commands that the container's ACL does not list. Karaf lets any user run those, and the
+ * container may still have the ACL of an older release.
  */
 final class AccessList {
     static final String PID = "org.apache.karaf.command.acl.ngrid";
@@ -24,10 +25,10 @@ final class AccessList {
      * Checks the current user's role.
      *
      * @param command name of the command, without its scope
-     * @param role the role that the bundled ACL requires
      * @throws SecurityException if the container's ACL does not list the command and the user lacks the role
      */
-    static void check(BundleContext context, String command, String role) {
+    static void check(BundleContext context, String command) {
+        String role = Operations.roleOfCommand(command).toString();
         Subject user = CurrentUser.subject();
         if (user != null && !CurrentUser.hasRole(user, role) && !names(list(context), command)) {
             throw new SecurityException("ngrid:" + command + " needs the role " + role + "; to change that, add "

@@ -19,11 +19,6 @@ public final class BackupCommand extends NodeCommand {
     private String directory;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().backup(Path.of(directory), out::print));
     }

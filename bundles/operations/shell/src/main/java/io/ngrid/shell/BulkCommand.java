@@ -28,11 +28,6 @@ abstract class BulkCommand extends MatchCommand {
         this.action = action;
     }
 
-    @Override
-    final String role() {
-        return "manager";
-    }
-
     /** The queue to move the matches to; empty for other actions. */
     String target() {
         return "";

@@ -22,11 +22,6 @@ public final class ConnectionCloseCommand extends ConfirmedCommand {
     private String id;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         ConnectionSummary connection = connections().detail(id).connection();
         confirm(

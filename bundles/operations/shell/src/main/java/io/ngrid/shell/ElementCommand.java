@@ -6,9 +6,4 @@ import org.apache.karaf.shell.api.action.Argument;
 abstract class ElementCommand extends QueueCommand {
     @Argument(index = 1, name = "sequence", required = true, description = "Sequence of the element, from element-list")
     long sequence;
-
-    @Override
-    final String role() {
-        return "manager";
-    }
 }

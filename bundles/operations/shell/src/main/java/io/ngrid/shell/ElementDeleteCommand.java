@@ -17,11 +17,6 @@ public final class ElementDeleteCommand extends ConfirmedCommand {
     private long sequence;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         String state = Formats.word(queues().element(queue, sequence).state());
         confirm(

@@ -21,11 +21,6 @@ public final class ForceRecoverCommand extends NodeCommand {
     private boolean confirmed;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         cluster().forceRecover(false).lines().forEach(out::print);
         if (!confirmed) {

@@ -19,11 +19,6 @@ public final class ImportCommand extends NodeCommand {
     private boolean append;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().importLines(Path.of(file), append, out::print));
     }

@@ -20,11 +20,6 @@ public final class LeaderTransferCommand extends NodeCommand {
     private @Nullable String successor;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(
                 cluster().transferLeadership(successor == null ? "" : successor).summary());

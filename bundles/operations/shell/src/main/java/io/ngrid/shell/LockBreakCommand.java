@@ -20,11 +20,6 @@ public final class LockBreakCommand extends ConfirmedCommand {
     private String name;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         monitoring().statusNow(); // waits for the changes made on other nodes
         Optional<LockView> holder = monitoring().locks().stream()

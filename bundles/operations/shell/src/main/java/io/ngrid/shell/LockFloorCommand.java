@@ -19,11 +19,6 @@ public final class LockFloorCommand extends NodeCommand {
     private long floor;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().raiseTokens(floor));
     }

@@ -14,11 +14,6 @@ public final class MapClearCommand extends ConfirmedCommand {
     private String map;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         confirm(
                 "Remove the " + Units.count(entryCount(map), "entry") + " of map " + map + " on all nodes",

@@ -14,11 +14,6 @@ public final class MapCreateCommand extends MapSettingsCommand {
     private String map;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(SettingsOptions.creationResult(out, options().applyTo(settings -> maps().create(map, settings))));
     }

@@ -14,11 +14,6 @@ public final class MapDeleteCommand extends ConfirmedCommand {
     private String map;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         confirm(
                 "Delete map " + map + " with " + Units.count(entryCount(map), "entry") + " on all nodes",

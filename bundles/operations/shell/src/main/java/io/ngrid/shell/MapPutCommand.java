@@ -21,11 +21,6 @@ public final class MapPutCommand extends MapCommand {
     private boolean keepExpiry;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.printOr(keepExpiry ? maps().putKeepingExpiry(map, key, value) : maps().put(map, key, value), "absent");
     }

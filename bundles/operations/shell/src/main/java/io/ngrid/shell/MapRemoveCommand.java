@@ -12,11 +12,6 @@ public final class MapRemoveCommand extends MapCommand {
     private String key;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.printOr(maps().remove(map, key), "absent");
     }

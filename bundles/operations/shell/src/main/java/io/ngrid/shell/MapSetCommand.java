@@ -17,11 +17,6 @@ public final class MapSetCommand extends MapSettingsCommand {
     private String map;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(options().applyTo(settings -> maps().set(map, settings)));
     }

@@ -45,7 +45,7 @@ abstract class NodeCommand implements Action {
 
     @Override
     public final @Nullable Object execute() throws CommandException {
-        AccessList.check(context, getClass().getAnnotation(Command.class).name(), role());
+        AccessList.check(context, getClass().getAnnotation(Command.class).name());
 
         Output out = Terminals.output(session);
         if (management == null) {
@@ -79,11 +79,6 @@ abstract class NodeCommand implements Action {
                     + String.join(", ", names));
         }
         return names.isEmpty() ? text : names.get(0);
-    }
-
-    /** The role that the bundled ACL requires. */
-    String role() {
-        return "viewer";
     }
 
     abstract void run(Output out);

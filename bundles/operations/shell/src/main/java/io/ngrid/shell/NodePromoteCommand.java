@@ -16,11 +16,6 @@ public final class NodePromoteCommand extends NodeCommand {
     private String learner;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().promote(learner));
     }

@@ -16,11 +16,6 @@ public final class NodeRemoveCommand extends ConfirmedCommand {
     private String member;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         confirm(
                 "Remove " + member + " from the cluster",

@@ -1,9 +1,6 @@
 package io.ngrid.shell;
 
-import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.NGridException;
 import io.ngrid.spi.Units;
-import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.PolicyOperations.Change;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
@@ -28,22 +25,14 @@ public final class PolicyApplyCommand extends ConfirmedCommand {
     private boolean dryRun;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         List<Change> preview = policies().preview(queues);
         for (Change change : preview) {
-            out.print(change.queue() + ", policy " + change.policy() + ": "
-                    + (change.differences().isEmpty() ? "same settings" : change.differences()));
-            if (!change.effects().isEmpty()) {
-                out.print("    " + (change.skipped() ? "skipped: " : "") + change.effects());
-            }
+            List<String> lines = change.lines();
+            out.print(lines.get(0));
+            lines.stream().skip(1).forEach(line -> out.print("    " + line));
         }
-        List<Change> changes =
-                preview.stream().filter(change -> !change.skipped()).toList();
+        List<Change> changes = Change.applicable(preview);
         long expiring = changes.stream().mapToLong(Change::expiring).sum();
         if (changes.isEmpty() || dryRun) {
             out.print(
@@ -63,25 +52,12 @@ public final class PolicyApplyCommand extends ConfirmedCommand {
     }
 
     private void apply(List<Change> changes, int skipped, Output out) {
-        int changed = 0;
-        for (Change change : changes) {
-            try {
-                policies().apply(change);
-                out.print("changed " + change.queue());
-                changed++;
-            } catch (ConfigurationException | NotFoundException e) {
-                out.print("not changed " + change.queue() + ": " + e.getMessage());
-            } catch (NGridException e) {
-                throw new IllegalStateException(
-                        "stopped at " + change.queue() + " after " + Units.count(changed, "queue") + ": "
-                                + e.getMessage() + "; run the command again",
-                        e);
-            }
-        }
-        if (changed < changes.size()) {
-            throw new IllegalStateException("only " + changed + " of " + Units.count(changes.size(), "queue")
-                    + " were changed; run the command again");
-        } else if (skipped > 0) {
+        policies()
+                .applyAll(
+                        changes,
+                        change -> out.print("changed " + change.queue()),
+                        (change, reason) -> out.print("not changed " + change.queue() + ": " + reason));
+        if (skipped > 0) {
             out.print("skipped " + Units.count(skipped, "queue") + "; the preview has the reasons");
         }
     }

@@ -13,7 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class PolicyListCommand extends NodeCommand {
     @Override
     void run(Output out) {
-        List<String> policies = policies().list();
+        List<String> policies = policies().list().stream().map(Object::toString).toList();
         policies.forEach(out::print);
         if (policies.isEmpty()) {
             out.note("There are no policies. Write one in etc/io.ngrid.policy-NAME.cfg.");

@@ -15,11 +15,6 @@ public final class QueueCreateCommand extends QueueSettingsCommand {
     private String queue;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(SettingsOptions.creationResult(out, options().applyTo(settings -> queues().create(queue, settings))));
     }

@@ -18,11 +18,6 @@ public final class QueueDeleteCommand extends ConfirmedCommand {
     private String queue;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         confirm(
                 "Delete queue " + queue + " with " + Units.count(elementCount(queue), "element")

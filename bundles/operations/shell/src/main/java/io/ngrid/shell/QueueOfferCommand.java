@@ -22,11 +22,6 @@ public final class QueueOfferCommand extends OfferOptionsCommand {
     private boolean sequence;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(options().applyTo(options -> describe(queues().offer(queue, text, options), out)));
     }

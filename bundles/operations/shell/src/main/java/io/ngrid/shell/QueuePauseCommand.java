@@ -9,10 +9,6 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         name = "queue-pause",
         description = "Stops polls and deliveries of a queue on all nodes; offers and acknowledgements continue")
 public final class QueuePauseCommand extends QueueCommand {
-    @Override
-    String role() {
-        return "manager";
-    }
 
     @Override
     void run(Output out) {

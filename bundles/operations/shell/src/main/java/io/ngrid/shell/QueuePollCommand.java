@@ -8,11 +8,6 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class QueuePollCommand extends QueueCommand {
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.printOr(queues().poll(queue), "empty");
     }

@@ -15,11 +15,6 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
     private String queue;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         confirm(
                 "Drop the " + Units.count(elementCount(queue), "element") + " of queue " + queue + " on all nodes",

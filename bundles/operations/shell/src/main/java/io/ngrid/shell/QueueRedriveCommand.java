@@ -24,11 +24,6 @@ public final class QueueRedriveCommand extends NodeCommand {
     private @Nullable Long max;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         long count = queues().redrive(queue, max == null ? Long.MAX_VALUE : max);
         String remainder = monitoring().statusNow().queues().stream()

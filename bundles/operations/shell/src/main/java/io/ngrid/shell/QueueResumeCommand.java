@@ -14,11 +14,6 @@ public final class QueueResumeCommand extends NodeCommand {
     private String queue;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(queues().resume(queue));
     }

@@ -19,11 +19,6 @@ public final class QueueSetCommand extends QueueSettingsCommand {
     private String queue;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(options().applyTo(settings -> queues().set(queue, settings)));
     }

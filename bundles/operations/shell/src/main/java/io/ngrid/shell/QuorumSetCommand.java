@@ -14,11 +14,6 @@ public final class QuorumSetCommand extends NodeCommand {
     private String quorum;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().setQuorum(quorum));
     }

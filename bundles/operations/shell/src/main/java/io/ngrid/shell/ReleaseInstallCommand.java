@@ -40,11 +40,6 @@ public final class ReleaseInstallCommand extends NodeCommand {
     private @Nullable String timeout;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print("Checking " + file + "; Ctrl-C does not stop an installation that has started");
         follow(cluster().installRelease(file, force, timeout), out);

@@ -36,11 +36,6 @@ public final class RestoreCommand extends NodeCommand {
     private boolean append;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().restore(Path.of(directory), new Selection(queue, map, as), append, out::print));
     }

@@ -63,7 +63,7 @@ public final class TlsInitCommand implements Action {
 
     @Override
     public @Nullable Object execute() throws CommandException {
-        AccessList.check(context, getClass().getAnnotation(Command.class).name(), "admin");
+        AccessList.check(context, getClass().getAnnotation(Command.class).name());
         try {
             List<String> named = nodes == null ? configured() : nodes;
             if (management == null) {

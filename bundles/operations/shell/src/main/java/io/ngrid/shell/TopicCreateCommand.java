@@ -15,11 +15,6 @@ public final class TopicCreateCommand extends TopicSettingsCommand {
     private String topic;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(SettingsOptions.creationResult(out, options().applyTo(settings -> topics().create(topic, settings))));
     }

@@ -20,11 +20,6 @@ public final class TopicDeleteCommand extends ConfirmedCommand {
     private String topic;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         List<QueueSummary> durable = topics().summary(topic).durableSubscriptions();
         long elements =

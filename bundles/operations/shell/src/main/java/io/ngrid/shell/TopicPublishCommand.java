@@ -20,11 +20,6 @@ public final class TopicPublishCommand extends OfferOptionsCommand {
     private String text;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(options().applyTo(options -> topics().publish(topic, text, options)));
     }

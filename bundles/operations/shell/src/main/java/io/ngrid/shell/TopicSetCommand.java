@@ -17,11 +17,6 @@ public final class TopicSetCommand extends TopicSettingsCommand {
     private String topic;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(options().applyTo(settings -> topics().set(topic, settings)));
     }

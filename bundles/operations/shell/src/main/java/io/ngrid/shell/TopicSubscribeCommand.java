@@ -21,11 +21,6 @@ public final class TopicSubscribeCommand extends SubscriptionSettingsCommand {
     private String name;
 
     @Override
-    String role() {
-        return "manager";
-    }
-
-    @Override
     void run(Output out) {
         out.print(SettingsOptions.creationResult(
                 out, options().applyTo(settings -> topics().subscribe(topic, name, settings))));

@@ -16,11 +16,6 @@ public final class UpgradeCommand extends NodeCommand {
     private boolean withoutAbsent;
 
     @Override
-    String role() {
-        return "admin";
-    }
-
-    @Override
     void run(Output out) {
         out.print(cluster().upgrade(withoutAbsent));
     }

@@ -1,7 +1,11 @@
 package io.ngrid.spi.admin;
 
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
+import io.ngrid.spi.gateway.Policy;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Applies the policies of this node's AMQP server to the queues and subscriptions that clients have created.
@@ -30,10 +34,33 @@ public interface PolicyOperations {
         public String queue() {
             return before.name();
         }
+
+        /** Describes the change to an operator: the settings first, and then any effects. */
+        public List<String> lines() {
+            String settings =
+                    queue() + ", policy " + policy + ": " + (differences.isEmpty() ? "same settings" : differences);
+            return effects.isEmpty() ? List.of(settings) : List.of(settings, (skipped ? "skipped: " : "") + effects);
+        }
+
+        /** Returns the changes of a preview that are not skipped. */
+        public static List<Change> applicable(List<Change> preview) {
+            return preview.stream().filter(change -> !change.skipped()).toList();
+        }
+    }
+
+    /** The numbers of queues that {@link #applyConfirmed} has changed and skipped. */
+    record Applied(int changed, int skipped) {
+        /** Describes the result to an operator. */
+        public String summary() {
+            return "changed " + Units.count(changed, "queue")
+                    + (skipped == 0
+                            ? ""
+                            : "; skipped " + Units.count(skipped, "queue") + "; the preview has the reasons");
+        }
     }
 
     /** Lists the policies with their settings, in the order of their precedence. */
-    List<String> list();
+    List<Policy> list();
 
     /**
      * Lists the queues whose settings differ from those of their policy, and changes nothing.
@@ -44,4 +71,21 @@ public interface PolicyOperations {
 
     /** Makes a change of a {@link #preview}. Fails if the queue's settings have changed since. */
     void apply(Change change);
+
+    /**
+     * Makes changes one at a time, and continues after one that is refused.
+     *
+     * @param onRefused receives a change that was not made, and the reason
+     * @throws IllegalStateException unless all were made; the others remain in effect
+     */
+    void applyAll(List<Change> changes, Consumer<Change> onChanged, BiConsumer<Change, String> onRefused);
+
+    /**
+     * Makes the changes of a new preview, for channels that cannot ask for confirmation.
+     *
+     * @param confirmed the number of queues that the caller expects to change
+     * @throws io.ngrid.spi.view.RefusedException if the preview has another number; nothing is changed
+     * @throws IllegalStateException if only some queues were changed
+     */
+    Applied applyConfirmed(String queues, long confirmed);
 }

@@ -7,7 +7,9 @@ import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -82,12 +84,20 @@ public record Policy(String pattern, QueueSettings values) {
                         && !setting.text(queue).equals(setting.text(values)));
     }
 
-    /** The same text for policies with the same effect. It omits defaults, which later releases may add to. */
+    /** Returns the settings by key. It omits defaults, which later releases may add to. */
+    public Map<String, String> settings() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        SETTINGS.stream()
+                .filter(setting -> !Objects.equals(setting.effective(values), setting.effective(DEFAULTS)))
+                .forEach(setting -> settings.put(setting.key(), setting.text(values)));
+        return settings;
+    }
+
+    /** Policies with the same effect have the same text, whose digest nodes compare. */
     @Override
     public String toString() {
-        return SETTINGS.stream()
-                .filter(setting -> !Objects.equals(setting.effective(values), setting.effective(DEFAULTS)))
-                .map(setting -> " " + setting.key() + "=" + setting.text(values))
+        return settings().entrySet().stream()
+                .map(setting -> " " + setting.getKey() + "=" + setting.getValue())
                 .collect(Collectors.joining("", pattern, ""));
     }
 }

@@ -166,6 +166,11 @@ public final class Setting<S, T> {
         return description;
     }
 
+    /** Describes the values that the parser accepts. */
+    public String allowed() {
+        return parser().allowed();
+    }
+
     /** The values that a form offers, if any. Only for a codec are others valid too. */
     public List<String> choices() {
         return choices;
@@ -255,7 +260,7 @@ public final class Setting<S, T> {
         return formatter.apply(value);
     }
 
-    private static String standardFormat(Object value) {
+    static String standardFormat(Object value) {
         if (value instanceof Duration time) {
             return Value.format(time);
         }

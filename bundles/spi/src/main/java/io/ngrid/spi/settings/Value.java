@@ -98,13 +98,19 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     }
 
     /** A duration within a range. */
-    static Value<Duration> duration(String min, String max) {
+    public static Value<Duration> duration(String min, String max) {
         Duration least = readDuration(min);
         Duration most = readDuration(max);
         return new Value<>("a whole number with the unit ms, s, m, h or d, from " + min + " to " + max, text -> {
             Duration time = readDuration(text);
             return require(time.compareTo(least) >= 0 && time.compareTo(most) <= 0, time);
         });
+    }
+
+    /** Writes a size in the largest unit that divides it evenly. */
+    public static String formatSize(long bytes) {
+        int power = Math.min(Long.numberOfTrailingZeros(bytes) / 10, SIZE_UNITS.length());
+        return (bytes >> (10 * power)) + List.of("", "KB", "MB", "GB", "TB").get(power);
     }
 
     /** Writes whole milliseconds in the largest unit that divides them evenly. */

@@ -41,6 +41,11 @@ final class KarafShell {
 
     /** Waits until the container accepts a login, runs the command once, and returns both outputs without colours. */
     static String run(int port, String command) throws IOException {
+        return run(port, "karaf", command);
+    }
+
+    /** Runs a command as a user whose password equals their name. */
+    static String run(int port, String user, String command) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ClientSession session = await("a login on port " + port)
                 .pollInSameThread()
@@ -49,7 +54,7 @@ final class KarafShell {
                 .pollInterval(Duration.ofMillis(250))
                 .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> logIn(port), Objects::nonNull)) {
+                .until(() -> logIn(port, user), Objects::nonNull)) {
             ChannelExec exec = session.createExecChannel(command);
             exec.setOut(out);
             exec.setErr(out);
@@ -61,11 +66,11 @@ final class KarafShell {
         return out.toString(StandardCharsets.UTF_8).replaceAll("\\u001b\\[[0-9;]*m", "");
     }
 
-    private static ClientSession logIn(int port) throws IOException {
+    private static ClientSession logIn(int port, String user) throws IOException {
         ClientSession session =
-                CLIENT.connect("karaf", "127.0.0.1", port).verify(TIMEOUT).getSession();
+                CLIENT.connect(user, "127.0.0.1", port).verify(TIMEOUT).getSession();
         try {
-            session.addPasswordIdentity("karaf");
+            session.addPasswordIdentity(user);
             session.auth().verify(TIMEOUT);
             return session;
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.ngrid.node.loop.group.MemoryBudget;
 import io.ngrid.node.loop.group.Timekeeper;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
@@ -238,11 +239,11 @@ public record GroupBootstrap(
     public Timekeeper.Options timeOptions(NGridConfig config, InstantSource wallClock) {
         Configuration formation = state.formation() == null ? applied : state.formation();
         Duration byDefault = formation.level() < FeatureLevel.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
-        Duration configured = NodeOptions.DOWNTIME_MAX.in(config);
+        Duration configured = NodeSettings.DOWNTIME_MAX.in(config);
         return new Timekeeper.Options(wallClock, configured == null ? byDefault : configured);
     }
 
     public static MemoryBudget.Options memoryOptions(NGridConfig config) {
-        return new MemoryBudget.Options(Runtime.getRuntime().maxMemory(), NodeOptions.QUEUES_MEMORY_MAX.in(config));
+        return new MemoryBudget.Options(Runtime.getRuntime().maxMemory(), NodeSettings.QUEUES_MEMORY_MAX.in(config));
     }
 }

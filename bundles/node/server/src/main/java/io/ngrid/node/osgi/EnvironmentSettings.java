@@ -2,6 +2,7 @@ package io.ngrid.node.osgi;
 
 import static io.ngrid.spi.environment.VariableFiles.key;
 
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.environment.KarafConfiguration;
 import io.ngrid.spi.environment.VariableFiles;
 import io.ngrid.spi.settings.ConfigFile;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,14 +70,16 @@ public final class EnvironmentSettings {
     }
 
     private static boolean isNodeVariable(String variable) {
-        return Arrays.stream(NodeKeys.class.getDeclaredMethods())
-                .anyMatch(key -> variable.equals(PREFIX + key.getName().toUpperCase(Locale.ROOT)));
+        return NodeSettings.keys()
+                .anyMatch(key ->
+                        variable.equals(PREFIX + key.name().replace('.', '_').toUpperCase(Locale.ROOT)));
     }
 
     private void check() throws IOException, ReflectiveOperationException {
         KarafConfiguration karaf = new KarafConfiguration(etc);
         Path node = etc.resolve(NODE_FILE);
-        files.check(node, karaf.read(NodeComponent.PID, node), content -> NodeSettings.parse(new ConfigFile(content)));
+        files.check(
+                node, karaf.read(NodeComponent.PID, node), content -> NodeConfigParser.parse(new ConfigFile(content)));
         for (SettingsTable<?> table : List.of(Settings.QUEUE, Settings.TOPIC, Settings.MAP)) {
             try (DirectoryStream<Path> declared =
                     Files.newDirectoryStream(etc, "io.ngrid." + table.kind() + "-*.cfg")) {

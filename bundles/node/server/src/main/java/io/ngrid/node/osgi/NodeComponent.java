@@ -14,7 +14,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.metatype.annotations.Designate;
 
 /**
  * Receives the configuration of the container's node.
@@ -28,7 +27,6 @@ import org.osgi.service.metatype.annotations.Designate;
         name = NodeComponent.PID,
         property = "service.pid=" + NodeComponent.PID,
         configurationPolicy = ConfigurationPolicy.IGNORE)
-@Designate(ocd = NodeKeys.class)
 public final class NodeComponent implements ManagedService {
     static final String PID = "io.ngrid.node";
 

@@ -96,7 +96,7 @@ public final class NodeRunner {
 
     private void tryStart(ConfigFile file) {
         try {
-            NGridConfig config = NodeSettings.parse(file);
+            NGridConfig config = NodeConfigParser.parse(file);
             identity.check(file, config);
             running = start(config, file.source());
         } catch (ConfigurationException e) {
@@ -130,7 +130,7 @@ public final class NodeRunner {
     private void reconfigure(Running current, ConfigFile file) {
         NGridConfig config;
         try {
-            config = NodeSettings.parse(file);
+            config = NodeConfigParser.parse(file);
         } catch (ConfigurationException e) {
             refuse(e.getMessage() + "; the node keeps its current settings");
             return;
@@ -195,7 +195,9 @@ public final class NodeRunner {
         if (karaf != null) {
             String advice = new DataAdvice(
                             karaf, file.source(), ProcessHandle.current().pid())
-                    .check(NodeSettings.dataDirectory(file), started.config().dataDirectory());
+                    .check(
+                            NodeConfigParser.dataDirectory(file),
+                            started.config().dataDirectory());
             if (advice != null) {
                 LOG.warn(Printable.of(advice));
             }

@@ -43,7 +43,7 @@ public final class ScriptSetting {
         ConfigFile file = new ConfigFile(missing ? Map.of("service.pid", NodeComponent.PID) : read(etc, path));
         return switch (key) {
             case "data.directory" ->
-                NodeSettings.effectiveDirectory(file).toAbsolutePath().toString();
+                NodeConfigParser.effectiveDirectory(file).toAbsolutePath().toString();
             case "node.id" ->
                 missing
                         ? ""

@@ -29,7 +29,8 @@ class EnvironmentSettingsTest {
             NGRID_PORT=7500 NGRID_HOST=0.0.0.0                                 | NGRID_HOST
             """)
     void namesTheVariableOfANodeSetting(String variables, String named) throws IOException {
-        assertThat(error("io.ngrid.node.cfg", NodeSettings::parse, variables)).endsWith("; check " + named);
+        assertThat(error("io.ngrid.node.cfg", NodeConfigParser::parse, variables))
+                .endsWith("; check " + named);
     }
 
     @ParameterizedTest

@@ -52,7 +52,7 @@ class RememberedIdentityTest {
         keys.values().removeIf(String::isEmpty);
         keys.putIfAbsent("data.directory", base.resolve("ngrid").toString());
         keys.putIfAbsent("port", "" + ports[0]);
-        return NodeSettings.parse(new ConfigFile(keys));
+        return NodeConfigParser.parse(new ConfigFile(keys));
     }
 
     private void check(String text) throws IOException {

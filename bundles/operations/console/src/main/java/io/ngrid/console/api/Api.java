@@ -29,6 +29,7 @@ public final class Api {
                     TopicRoutes.ALL,
                     MapRoutes.ALL,
                     ConnectionRoutes.ALL,
+                    PolicyRoutes.ALL,
                     ClusterRoutes.ALL)
             .flatMap(List::stream)
             .toList();
@@ -88,9 +89,15 @@ public final class Api {
     }
 
     private Response session(User user) {
-        Map<String, @Nullable String> fields = new HashMap<>();
+        Map<String, @Nullable Object> fields = new HashMap<>();
         fields.put("user", user.name());
         fields.put("role", user.role().toString());
+        fields.put(
+                "routes",
+                ROUTES.stream()
+                        .filter(route -> user.role().includes(route.role()))
+                        .map(Route::name)
+                        .toList());
         fields.put(
                 "node",
                 management

@@ -6,6 +6,7 @@ import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
@@ -33,6 +34,10 @@ record Call(Management management, Actor actor, Parameters parameters) {
 
     ConnectionOperations connections() {
         return management.connections(actor);
+    }
+
+    PolicyOperations policies() {
+        return management.policies(actor);
     }
 
     MapOperations maps() {

@@ -1,7 +1,6 @@
 package io.ngrid.console.api;
 
 import static io.ngrid.console.api.Route.result;
-import static io.ngrid.console.auth.Role.ADMIN;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.console.http.Failure;
@@ -28,9 +27,9 @@ final class ClusterRoutes {
 
     private ClusterRoutes() {}
 
-    /** A leader of release 1.4 does not mark its refusals, so they have an unknown outcome. */
-    private static Route change(String path, List<String> parameters, Function<Call, Object> handler) {
-        return Route.change(path, ADMIN, parameters, call -> {
+    /** Declares a change whose failure has an unknown outcome unless it is marked as a refusal. A leader of release 1.4 marks none. */
+    static Route change(String path, List<String> parameters, Function<Call, Object> handler) {
+        return Route.change(path, parameters, call -> {
             try {
                 return handler.apply(call);
             } catch (RefusedException e) {

@@ -3,7 +3,6 @@ package io.ngrid.console.api;
 import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.monitor;
 import static io.ngrid.console.api.Route.result;
-import static io.ngrid.console.auth.Role.ADMIN;
 
 import io.ngrid.spi.admin.ConnectionOperations;
 import java.util.List;
@@ -26,7 +25,6 @@ final class ConnectionRoutes {
                     call -> call.connections().detail(call.text("connection"))),
             change(
                     "connection/close",
-                    ADMIN,
                     List.of("connection"),
                     call -> result(call.connections().close(call.text("connection")))));
 

@@ -4,11 +4,8 @@ import static io.ngrid.console.api.Route.SETTINGS;
 import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.read;
 import static io.ngrid.console.api.Route.result;
-import static io.ngrid.console.auth.Role.ADMIN;
-import static io.ngrid.console.auth.Role.MANAGER;
 
 import io.ngrid.api.Printable;
-import io.ngrid.console.auth.Role;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.HttpException;
 import io.ngrid.console.http.Parameters;
@@ -27,22 +24,20 @@ final class MapRoutes {
                     call -> Map.of("settings", call.maps().settings(call.map()))),
             read("map/keys", List.of("map", "prefix", "from", "limit"), MapRoutes::keys),
             read("map/entry", ENTRY, MapRoutes::entry),
-            new Route("POST", "map/entry", Role.VIEWER, Route.Kind.READ, ENTRY, MapRoutes::entry),
-            change("map/put", MANAGER, List.of("map", "key", "value", "keepExpiry"), MapRoutes::put),
-            change("map/remove", MANAGER, ENTRY, MapRoutes::remove),
-            change("map/clear", MANAGER, List.of("map"), MapRoutes::clear),
+            new Route("POST", "map/entry", Route.Kind.READ, ENTRY, MapRoutes::entry),
+            change("map/put", List.of("map", "key", "value", "keepExpiry"), MapRoutes::put),
+            change("map/remove", ENTRY, MapRoutes::remove),
+            change("map/clear", List.of("map"), MapRoutes::clear),
             change(
                     "map/create",
-                    MANAGER,
                     List.of("map", SETTINGS),
                     call -> result(
                             call.maps().create(call.map(), call.parameters().except("map")))),
             change(
                     "map/set",
-                    ADMIN,
                     List.of("map", SETTINGS),
                     call -> result(call.maps().set(call.map(), call.parameters().except("map")))),
-            change("map/delete", ADMIN, List.of("map", "force"), MapRoutes::delete));
+            change("map/delete", List.of("map", "force"), MapRoutes::delete));
 
     private record Keys(List<String> keys, boolean truncated, String next) {}
 

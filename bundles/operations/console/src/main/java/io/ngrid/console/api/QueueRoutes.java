@@ -5,8 +5,6 @@ import static io.ngrid.console.api.Route.SETTINGS;
 import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.read;
 import static io.ngrid.console.api.Route.result;
-import static io.ngrid.console.auth.Role.ADMIN;
-import static io.ngrid.console.auth.Role.MANAGER;
 
 import io.ngrid.api.OfferResult;
 import io.ngrid.console.http.Failure;
@@ -27,44 +25,35 @@ final class QueueRoutes {
                     call -> Map.of("settings", call.queues().settings(call.queue()))),
             read("elements", List.of("queue", "state", "from", "limit"), QueueRoutes::elements),
             read("element", ELEMENT, call -> call.queues().element(call.queue(), call.sequence())),
-            change(
-                    "element/retry",
-                    MANAGER,
-                    ELEMENT,
-                    call -> result(call.queues().retryElement(call.queue(), call.sequence()))),
+            change("element/retry", ELEMENT, call -> result(call.queues().retryElement(call.queue(), call.sequence()))),
             change(
                     "element/deliver",
-                    MANAGER,
                     ELEMENT,
                     call -> result(call.queues().deliverElement(call.queue(), call.sequence()))),
             change(
                     "element/move",
-                    MANAGER,
                     List.of("queue", "sequence", "target"),
                     call -> result(call.queues().moveElement(call.queue(), call.sequence(), call.text("target")))),
             change(
                     "element/delete",
-                    MANAGER,
                     ELEMENT,
                     call -> result(call.queues().deleteElement(call.queue(), call.sequence()))),
-            change("queue/offer", MANAGER, List.of("queue", "text", OPTIONS), QueueRoutes::offer),
-            change("queue/pause", MANAGER, QUEUE, call -> result(call.queues().pause(call.queue()))),
-            change("queue/resume", MANAGER, QUEUE, call -> result(call.queues().resume(call.queue()))),
-            change("queue/purge", MANAGER, QUEUE, QueueRoutes::purge),
-            change("queue/redrive", MANAGER, List.of("queue", "max"), QueueRoutes::redrive),
+            change("queue/offer", List.of("queue", "text", OPTIONS), QueueRoutes::offer),
+            change("queue/pause", QUEUE, call -> result(call.queues().pause(call.queue()))),
+            change("queue/resume", QUEUE, call -> result(call.queues().resume(call.queue()))),
+            change("queue/purge", QUEUE, QueueRoutes::purge),
+            change("queue/redrive", List.of("queue", "max"), QueueRoutes::redrive),
             change(
                     "queue/create",
-                    MANAGER,
                     List.of("queue", SETTINGS),
                     call -> result(
                             call.queues().create(call.queue(), call.parameters().except("queue")))),
             change(
                     "queue/set",
-                    ADMIN,
                     List.of("queue", SETTINGS),
                     call -> result(
                             call.queues().set(call.queue(), call.parameters().except("queue")))),
-            change("queue/delete", ADMIN, List.of("queue", "force"), QueueRoutes::delete));
+            change("queue/delete", List.of("queue", "force"), QueueRoutes::delete));
 
     private record Offered(String result, long sequence) {}
 

@@ -1,6 +1,7 @@
 package io.ngrid.console.api;
 
-import io.ngrid.console.auth.Role;
+import io.ngrid.spi.admin.Operations;
+import io.ngrid.spi.admin.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,8 +13,7 @@ import java.util.function.Function;
  * @param parameters the names that it accepts
  * @param handler returns the value to send as JSON
  */
-record Route(
-        String method, String path, Role role, Kind kind, List<String> parameters, Function<Call, Object> handler) {
+record Route(String method, String path, Kind kind, List<String> parameters, Function<Call, Object> handler) {
     /** Among the parameters, stands for any setting. The management service validates those. */
     static final String SETTINGS = "settings";
 
@@ -29,18 +29,27 @@ record Route(
         CHANGE
     }
 
+    /** The method and the path, as {@link Operations} lists them. */
+    String name() {
+        return method + " " + path;
+    }
+
+    Role role() {
+        return Operations.roleOfRoute(name());
+    }
+
     /** A route that answers from memory. */
     static Route monitor(String path, List<String> parameters, Function<Call, Object> handler) {
-        return new Route("GET", path, Role.VIEWER, Kind.MONITOR, parameters, handler);
+        return new Route("GET", path, Kind.MONITOR, parameters, handler);
     }
 
     /** A read that may wait for the cluster. */
     static Route read(String path, List<String> parameters, Function<Call, Object> handler) {
-        return new Route("GET", path, Role.VIEWER, Kind.READ, parameters, handler);
+        return new Route("GET", path, Kind.READ, parameters, handler);
     }
 
-    static Route change(String path, Role role, List<String> parameters, Function<Call, Object> handler) {
-        return new Route("POST", path, role, Kind.CHANGE, parameters, handler);
+    static Route change(String path, List<String> parameters, Function<Call, Object> handler) {
+        return new Route("POST", path, Kind.CHANGE, parameters, handler);
     }
 
     /** The usual result of a change. */

@@ -1,8 +1,5 @@
 package io.ngrid.console.api;
 
-import static io.ngrid.console.auth.Role.MANAGER;
-import static io.ngrid.console.auth.Role.VIEWER;
-
 import io.ngrid.console.api.Route.Kind;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.Parameters;
@@ -22,11 +19,10 @@ final class SearchRoutes {
             new Route(
                     "POST",
                     "search/start",
-                    VIEWER,
                     Kind.READ,
                     List.of("queue", "text", "states", "fields", "cause"),
                     refusable(SearchRoutes::start)),
-            new Route("GET", "search", VIEWER, Kind.WAIT, List.of("search", "wait"), SearchRoutes::status),
+            new Route("GET", "search", Kind.WAIT, List.of("search", "wait"), SearchRoutes::status),
             Route.read("search/matches", List.of("search", "offset", "limit"), SearchRoutes::matches),
             Route.monitor(
                     "search/causes",
@@ -36,15 +32,11 @@ final class SearchRoutes {
             new Route(
                     "POST",
                     "search/cancel",
-                    VIEWER,
                     Kind.MONITOR,
                     SEARCH,
                     refusable(call -> call.searches().cancel(id(call)))),
             Route.change(
-                    "search/apply",
-                    MANAGER,
-                    List.of("search", "action", "target", "confirm"),
-                    refusable(SearchRoutes::apply)));
+                    "search/apply", List.of("search", "action", "target", "confirm"), refusable(SearchRoutes::apply)));
 
     private SearchRoutes() {}
 

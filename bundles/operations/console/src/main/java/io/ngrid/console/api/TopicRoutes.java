@@ -5,8 +5,6 @@ import static io.ngrid.console.api.Route.SETTINGS;
 import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.read;
 import static io.ngrid.console.api.Route.result;
-import static io.ngrid.console.auth.Role.ADMIN;
-import static io.ngrid.console.auth.Role.MANAGER;
 
 import java.util.List;
 import java.util.Map;
@@ -18,21 +16,19 @@ final class TopicRoutes {
                     "topic/settings",
                     List.of("topic"),
                     call -> Map.of("settings", call.topics().settings(call.topic()))),
-            change("topic/publish", MANAGER, List.of("topic", "text", OPTIONS), TopicRoutes::publish),
-            change("topic/subscribe", MANAGER, List.of("topic", "name", SETTINGS), TopicRoutes::subscribe),
+            change("topic/publish", List.of("topic", "text", OPTIONS), TopicRoutes::publish),
+            change("topic/subscribe", List.of("topic", "name", SETTINGS), TopicRoutes::subscribe),
             change(
                     "topic/create",
-                    MANAGER,
                     List.of("topic", SETTINGS),
                     call -> result(
                             call.topics().create(call.topic(), call.parameters().except("topic")))),
             change(
                     "topic/set",
-                    ADMIN,
                     List.of("topic", SETTINGS),
                     call -> result(
                             call.topics().set(call.topic(), call.parameters().except("topic")))),
-            change("topic/delete", ADMIN, List.of("topic", "force"), TopicRoutes::delete));
+            change("topic/delete", List.of("topic", "force"), TopicRoutes::delete));
 
     private TopicRoutes() {}
 

@@ -5,6 +5,7 @@ import io.ngrid.console.http.ConcurrencyLimit;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.HttpException;
 import io.ngrid.console.http.Request;
+import io.ngrid.spi.admin.Role;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP response. All responses have the same security headers, and none may be cached. */
@@ -42,17 +43,22 @@ public final class Response {
         return new Response(status, "application/json", (json + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A response with an object of strings. It does not need the node's JSON writer, which may be absent. */
-    public static Response fields(int status, Map<String, ? extends @Nullable String> fields) {
+    /** A response with an object of strings and lists. It does not need the node's JSON writer, which may be absent. */
+    public static Response fields(int status, Map<String, ? extends @Nullable Object> fields) {
         List<String> members = new ArrayList<>();
-        new TreeSet<>(fields.keySet()).forEach(name -> members.add(quote(name) + ":" + quote(fields.get(name))));
+        new TreeSet<>(fields.keySet()).forEach(name -> members.add(quote(name) + ":" + value(fields.get(name))));
         return json(status, "{" + String.join(",", members) + "}");
     }
 
-    private static String quote(@Nullable String text) {
-        return text == null
-                ? "null"
-                : '"' + Printable.of(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+    private static String value(@Nullable Object value) {
+        if (value instanceof List<?> items) {
+            return items.stream().map(Response::value).collect(Collectors.joining(",", "[", "]"));
+        }
+        return value == null ? "null" : quote(value.toString());
+    }
+
+    private static String quote(String text) {
+        return '"' + Printable.of(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
     }
 
     /** Sets a header. The value must not come from the client. */

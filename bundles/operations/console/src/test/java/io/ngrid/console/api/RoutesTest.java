@@ -6,31 +6,21 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.HttpException;
+import io.ngrid.spi.admin.Operations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class RoutesTest {
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `((?:GET|POST) [a-z/-]+)` \\|(?: (viewer|manager|admin) \\|)?");
-
     @Test
-    void theManualListsEveryRouteWithItsRole() throws IOException {
-        List<String> expected =
-                new ArrayList<>(List.of("POST login viewer", "GET session viewer", "POST logout viewer"));
-        Api.ROUTES.forEach(route -> expected.add(route.method() + " " + route.path() + " " + route.role()));
-
-        assertThat(ROW.matcher(manual())
-                        .results()
-                        .map(row -> row.group(1) + " " + Objects.requireNonNullElse(row.group(2), "viewer")))
-                .containsExactlyInAnyOrderElementsOf(expected);
+    void everyRouteIsDeclaredInOperations() {
+        assertThat(Api.ROUTES)
+                .map(Route::name)
+                .containsExactlyInAnyOrderElementsOf(Operations.ALL.stream()
+                        .flatMap(operation -> operation.http().names().stream())
+                        .toList());
     }
 
     @Test
@@ -41,30 +31,6 @@ class RoutesTest {
                     .contains("| " + failure.exception("").response().status() + " | `"
                             + failure.name().toLowerCase(Locale.ROOT).replace('_', '-') + "` |");
         }
-    }
-
-    @Test
-    void changesNeedTheRoleOfTheirShellCommand() throws IOException {
-        List<String> acl =
-                Files.readAllLines(Path.of("../../../features/src/main/etc/org.apache.karaf.command.acl.ngrid.cfg"));
-        Map<String, String> renamed = Map.of(
-                "cluster/transfer-leadership",
-                "leader-transfer",
-                "cluster/promote",
-                "node-promote",
-                "cluster/remove",
-                "node-remove",
-                "cluster/upgrade",
-                "upgrade",
-                "search/apply",
-                "element-delete");
-
-        assertThat(Api.ROUTES.stream()
-                        .filter(route -> route.kind() == Route.Kind.CHANGE)
-                        .map(route -> renamed.getOrDefault(
-                                        route.path(), route.path().replace('/', '-')) + " = " + route.role()))
-                .isNotEmpty()
-                .isSubsetOf(acl);
     }
 
     @Test

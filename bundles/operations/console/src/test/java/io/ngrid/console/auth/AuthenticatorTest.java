@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.console.http.HttpException;
 import io.ngrid.console.http.Request;
+import io.ngrid.spi.admin.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,13 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.api.Printable;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConsumerInfo;
 import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
+import io.ngrid.management.PolicyChangeInfo;
 import io.ngrid.management.QueueInfo;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementGroup;
@@ -13,10 +15,13 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.PolicyOperations;
+import io.ngrid.spi.admin.PolicyOperations.Change;
 import io.ngrid.spi.admin.QueueSummary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The MXBean of the whole cluster. */
@@ -190,6 +195,38 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     @Override
     public String breakLock(String name, long token) {
         return operation(() -> management.cluster(Caller.actor()).breakLock(name, token));
+    }
+
+    @Override
+    public String showPolicies() {
+        return operation(() -> Dialog.of(policies().list().stream()
+                .map(policy -> Printable.of(policy.toString()))
+                .toList()));
+    }
+
+    @Override
+    public String showPolicyChanges(String queues) {
+        List<Change> preview = operation(() -> policies().preview(queues));
+        String count = "Queues to change: " + Change.applicable(preview).size();
+        Stream<String> changes = preview.stream()
+                .map(change -> change.lines().stream().map(Printable::of).collect(Collectors.joining("\n")));
+        return Dialog.of(Stream.concat(Stream.of(count), changes).toList());
+    }
+
+    @Override
+    public List<PolicyChangeInfo> readPolicyChanges(String queues) {
+        return operation(
+                () -> policies().preview(queues).stream().map(OpenData::of).toList());
+    }
+
+    @Override
+    public String applyPolicies(String queues, long confirmedQueues) {
+        return operation(
+                () -> policies().applyConfirmed(queues, confirmedQueues).summary());
+    }
+
+    private PolicyOperations policies() {
+        return management.policies(Caller.actor());
     }
 
     private Stream<QueueSummary> sourceQueues() {

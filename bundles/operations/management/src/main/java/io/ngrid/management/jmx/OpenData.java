@@ -11,6 +11,7 @@ import io.ngrid.management.LatencyInfo;
 import io.ngrid.management.LinkInfo;
 import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
+import io.ngrid.management.PolicyChangeInfo;
 import io.ngrid.management.QueueInfo;
 import io.ngrid.management.SearchInfo;
 import io.ngrid.spi.admin.ConnectionDetail;
@@ -19,6 +20,7 @@ import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.SearchFormat;
@@ -148,6 +150,16 @@ final class OpenData {
                 lock.leaseMillis(),
                 lock.remainingMillis(),
                 lock.broken());
+    }
+
+    static PolicyChangeInfo of(PolicyOperations.Change change) {
+        return new PolicyChangeInfo(
+                change.queue(),
+                plain(change.policy()),
+                change.differences(),
+                change.expiring(),
+                plain(change.effects()),
+                change.skipped());
     }
 
     static EventInfo of(ClusterEvent event) {

@@ -5,6 +5,7 @@ import static io.ngrid.spi.settings.Settings.QUEUE;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.NGridException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.NotFoundException;
@@ -21,11 +22,15 @@ import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeStatus.QueueView;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.RefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The policy operations of one actor. */
 record PolicyService(NodeView view, Gateways gateways, Audit audit) implements PolicyOperations {
@@ -36,8 +41,8 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
     }
 
     @Override
-    public List<String> list() {
-        return policies().list().stream().map(Policy::toString).toList();
+    public List<Policy> list() {
+        return policies().list();
     }
 
     /** Taking the lock is a write, so that the ages of elements are current even in an idle cluster. */
@@ -151,5 +156,46 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
                     catalog.publish();
                     return ("applied policy " + change.policy() + " " + change.differences()).strip();
                 }));
+    }
+
+    @Override
+    public void applyAll(List<Change> changes, Consumer<Change> onChanged, BiConsumer<Change, String> onRefused) {
+        int changed = 0;
+        for (Change change : changes) {
+            try {
+                apply(change);
+                onChanged.accept(change);
+                changed++;
+            } catch (ConfigurationException | NotFoundException e) {
+                onRefused.accept(change, String.valueOf(e.getMessage()));
+            } catch (NGridException e) {
+                throw new IllegalStateException(
+                        "stopped at " + change.queue() + " after " + Units.count(changed, "queue") + ": "
+                                + e.getMessage() + "; run the command again",
+                        e);
+            }
+        }
+        if (changed < changes.size()) {
+            throw new IllegalStateException("only " + changed + " of " + Units.count(changes.size(), "queue")
+                    + " were changed; run the command again");
+        }
+    }
+
+    @Override
+    public Applied applyConfirmed(String queues, long confirmed) {
+        List<Change> preview = preview(queues);
+        List<Change> changes = Change.applicable(preview);
+        if (changes.size() != confirmed) {
+            throw new RefusedException(
+                    "nothing was changed: the policies would change " + Units.count(changes.size(), "queue") + ", not "
+                            + confirmed + "; check the preview, and confirm its number");
+        }
+        StringJoiner refusals = new StringJoiner("; ", ". Not changed: ", "").setEmptyValue("");
+        try {
+            applyAll(changes, change -> {}, (change, reason) -> refusals.add(change.queue() + " (" + reason + ")"));
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(e.getMessage() + refusals, e);
+        }
+        return new Applied(changes.size(), preview.size() - changes.size());
     }
 }

@@ -8,24 +8,24 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.Handback;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.PeerAddress;
-import io.ngrid.node.loop.NodeOptions;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.ConfigKey;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NodeSettingsTest {
+class NodeConfigParserTest {
     private static final String FILE = "/opt/karaf/etc/io.ngrid.node.cfg";
 
     private static NGridConfig parse(String... keysAndValues) {
@@ -38,7 +38,7 @@ class NodeSettingsTest {
         for (int i = 0; i < keysAndValues.length; i += 2) {
             properties.put(keysAndValues[i], keysAndValues[i + 1]);
         }
-        return NodeSettings.parse(new ConfigFile(properties));
+        return NodeConfigParser.parse(new ConfigFile(properties));
     }
 
     @Test
@@ -100,24 +100,22 @@ class NodeSettingsTest {
                         .build());
     }
 
-    /** Without a metatype entry, an option could not be set through an environment variable. */
+    /** An option that is in no section could not be set in a file. */
     @Test
-    void metatypeDeclaresEveryOption() {
-        assertThat(NodeKeys.class.getDeclaredMethods())
-                .extracting(method -> method.getName().replace('_', '.'))
-                .containsAll(
-                        NodeOptions.ALL.stream().map(NodeOptions.Option::key).toList());
+    void everyOptionIsInASection() {
+        assertThat(NodeSettings.keys().map(ConfigKey::name))
+                .doesNotHaveDuplicates()
+                .containsAll(NodeSettings.optionKeys());
     }
 
     @Test
-    void metatypeHasSameKeysAndDefaults() {
-        List<String> defaults = new ArrayList<>();
-        for (Method method : NodeKeys.class.getDeclaredMethods()) {
-            defaults.add(method.getName().replace('_', '.'));
-            defaults.add(String.valueOf(method.getDefaultValue()));
-        }
+    void documentedDefaultsChangeNothing() {
+        String[] defaults = NodeSettings.keys()
+                .filter(key -> !key.name().equals(NodeSettings.DATA_DIRECTORY))
+                .flatMap(key -> Stream.of(key.name(), key.defaultValue()))
+                .toArray(String[]::new);
 
-        assertThat(parse(defaults.toArray(String[]::new))).isEqualTo(parse());
+        assertThat(parse(defaults)).isEqualTo(parse());
     }
 
     @ParameterizedTest
@@ -159,11 +157,11 @@ class NodeSettingsTest {
         String error =
                 file + ": data.directory = " + directory + "/a\\data is not allowed: Karaf strips single backslashes";
 
-        assertThatThrownBy(() -> NodeSettings.parse(new ConfigFile(delivered)))
+        assertThatThrownBy(() -> NodeConfigParser.parse(new ConfigFile(delivered)))
                 .hasMessageStartingWith(error)
                 .hasMessageNotContaining(misread.toString());
         Files.writeString(misread.resolve("identity"), "");
-        assertThatThrownBy(() -> NodeSettings.parse(new ConfigFile(delivered)))
+        assertThatThrownBy(() -> NodeConfigParser.parse(new ConfigFile(delivered)))
                 .hasMessageStartingWith(error)
                 .hasMessageEndingWith(". An earlier version read " + misread
                         + " here, which holds the data of this node: configure that directory, or move it");

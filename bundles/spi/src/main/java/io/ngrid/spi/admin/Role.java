@@ -1,4 +1,4 @@
-package io.ngrid.console.auth;
+package io.ngrid.spi.admin;
 
 import java.util.Comparator;
 import java.util.Locale;
@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The Karaf roles that give access to the console. Each includes the ones before it. */
+/** The Karaf roles that operations require. In the web console, each includes the ones before it. */
 public enum Role {
     VIEWER,
     MANAGER,
     ADMIN;
 
     /** Returns the highest role among Karaf's role names. */
-    static Optional<Role> highest(Set<String> names) {
+    public static Optional<Role> highest(Set<String> names) {
         return Stream.of(values())
                 .filter(role -> names.contains(role.toString()))
                 .max(Comparator.naturalOrder());

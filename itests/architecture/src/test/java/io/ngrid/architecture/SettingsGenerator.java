@@ -1,0 +1,187 @@
+package io.ngrid.architecture;
+
+import static io.ngrid.architecture.GeneratedFiles.code;
+import static java.util.stream.Collectors.joining;
+
+import io.ngrid.node.settings.NodeSettings;
+import io.ngrid.spi.settings.ConfigKey;
+import io.ngrid.spi.settings.ConfigKey.Section;
+import io.ngrid.spi.settings.Setting;
+import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.SettingsTable;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Derives the shipped configuration files, the OSGi metatypes and the manual's tables from the tables of settings. */
+record SettingsGenerator(GeneratedFiles files) {
+    private static final String PAGE = "docs/configuration.md";
+    private static final String NAME = "name";
+
+    void generate() throws ReflectiveOperationException {
+        sections("node", NodeSettings.SECTIONS);
+        metatype(
+                "node/server",
+                "node",
+                "pid",
+                "The NGrid node of this container. Durations require a unit, as in 100ms, 10s, 5m, 1h or 7d.",
+                NodeSettings.keys().toList());
+        sections("amqp", amqpSections());
+        declaration(Settings.QUEUE);
+        declaration(Settings.TOPIC);
+        declaration(Settings.MAP);
+        defaultDeclaration(Settings.QUEUE);
+        defaultDeclaration(Settings.MAP);
+    }
+
+    /** The table is not public, because its package is API for applications. */
+    @SuppressWarnings("unchecked")
+    private static List<Section<?>> amqpSections() throws ReflectiveOperationException {
+        Field table = Class.forName("io.ngrid.amqp.AmqpSettings").getDeclaredField("SECTIONS");
+        table.setAccessible(true);
+        return (List<Section<?>>) table.get(null);
+    }
+
+    private void sections(String kind, List<? extends Section<?>> sections) {
+        files.putBlock(
+                PAGE,
+                kind,
+                sections.stream()
+                        .map(section -> "### " + section.title() + "\n\n" + table(section.keys()))
+                        .collect(joining("\n")));
+        StringBuilder entries = new StringBuilder();
+        for (Section<?> section : sections) {
+            entries.append("\n# ---- " + section.title() + " ----\n");
+            section.keys().forEach(key -> entries.append(entry(key, "")));
+        }
+        configFile(kind, entries.toString());
+    }
+
+    private void declaration(SettingsTable<?> settings) {
+        String kind = settings.kind();
+        files.putBlock(PAGE, kind, table(keys(settings)));
+        metatype(
+                "services",
+                kind,
+                "factoryPid",
+                "A " + kind
+                        + " that is replicated to all nodes. It is created with the settings of the first node that declares it.",
+                keys(settings));
+    }
+
+    /** Most keys are commented out, because a file that sets a key claims its value for the whole cluster. */
+    private void defaultDeclaration(SettingsTable<?> settings) {
+        configFile(
+                settings.kind() + "-default",
+                keys(settings).stream()
+                        .map(key -> key.name().equals(NAME)
+                                ? entry(key.byDefault("default"), "")
+                                : entry(key, key.name().endsWith("codec") ? "" : "# "))
+                        .collect(joining()));
+    }
+
+    private static <S> List<ConfigKey<?>> keys(SettingsTable<S> settings) {
+        List<ConfigKey<?>> keys = new ArrayList<>();
+        keys.add(ConfigKey.readSeparately(NAME)
+                .within(Settings.name(settings.kind()).allowed())
+                .described("The name of the " + settings.kind() + ". It is required."));
+        for (Setting<S, ?> setting : settings.all()) {
+            String text = setting.text(settings.defaults("any"));
+            String value = text.equals(Setting.NONE) ? "" : text;
+            boolean codec = setting.role() == Setting.Role.CODEC; // a codec service can have any name
+            keys.add(new ConfigKey<>(
+                    setting.key(),
+                    (file, builder) -> {},
+                    value,
+                    value,
+                    codec ? "the name of a codec" : setting.allowed(),
+                    codec ? List.of() : setting.choices(),
+                    setting.description()));
+        }
+        return keys;
+    }
+
+    private static String table(List<? extends ConfigKey<?>> keys) {
+        return GeneratedFiles.table(
+                List.of("key", "default", "range", "meaning"),
+                keys.stream()
+                        .map(key -> List.of(
+                                code(List.of(key.name())),
+                                key.defaultValue().isEmpty() ? "" : code(List.of(key.defaultValue())),
+                                range(key),
+                                key.meaning()
+                                        + (shipsDefault(key)
+                                                ? ""
+                                                : " New installations set `" + key.shippedValue() + "`."))));
+    }
+
+    /** Keeps the file's introduction, which ends at the first empty line. */
+    private void configFile(String name, String entries) {
+        files.edit(
+                GeneratedFiles.ETC + "io.ngrid." + name + ".cfg",
+                text -> text.substring(0, text.indexOf("\n\n") + 1) + entries);
+    }
+
+    private static String entry(ConfigKey<?> key, String prefix) {
+        // The script ngrid-run recognizes an unedited value by this line.
+        String ifMissing = shipsDefault(key) ? "" : "# Without this line, the value is " + key.defaultValue() + ".\n";
+        return "\n" + comment(key.meaning()) + comment("Allowed: " + range(key)) + ifMissing
+                + (prefix + key.name() + " = " + key.shippedValue()).strip() + "\n";
+    }
+
+    private static String comment(String markdown) {
+        return plain(markdown).replaceAll("(.{1,118})(?: |$)", "# $1\n");
+    }
+
+    private void metatype(
+            String module, String kind, String pidAttribute, String description, List<? extends ConfigKey<?>> keys) {
+        String xml = """
+                <?xml version="1.0" encoding="UTF-8"?>
+                <!-- Generated by itests/bin/generate. -->
+                <metatype:MetaData xmlns:metatype="http://www.osgi.org/xmlns/metatype/v1.2.0">
+                  <OCD id="io.ngrid.%1$s" name="NGrid %1$s" description="%2$s">
+                %3$s  </OCD>
+                  <Designate %4$s="io.ngrid.%1$s">
+                    <Object ocdref="io.ngrid.%1$s"/>
+                  </Designate>
+                </metatype:MetaData>
+                """.formatted(
+                        kind,
+                        description,
+                        keys.stream().map(SettingsGenerator::attribute).collect(joining()),
+                        pidAttribute);
+        files.put("bundles/" + module + "/src/main/resources/OSGI-INF/metatype/io.ngrid." + kind + ".xml", xml);
+    }
+
+    private static String attribute(ConfigKey<?> key) {
+        // Only files can use variables. An editor that is based on the metatype would store them literally.
+        String value = key.defaultValue().contains("${") ? "" : key.defaultValue();
+        boolean isName = key.name().equals(NAME);
+        String options = key.choices().stream()
+                .map(choice -> "      <Option label=\"%1$s\" value=\"%1$s\"/>\n".formatted(choice))
+                .collect(joining());
+        return "    <AD id=\"%1$s\" name=\"%1$s\" type=\"String\" required=\"%2$s\"%3$s description=\"%4$s\"%5$s\n"
+                .formatted(
+                        key.name(),
+                        isName || !value.isEmpty(),
+                        isName ? "" : " default=\"" + escaped(value.replace(",", "\\,")) + "\"",
+                        escaped(plain(key.meaning() + " Allowed: " + range(key))),
+                        options.isEmpty() ? "/>" : ">\n" + options + "    </AD>");
+    }
+
+    private static boolean shipsDefault(ConfigKey<?> key) {
+        return key.shippedValue().equals(key.defaultValue());
+    }
+
+    private static String range(ConfigKey<?> key) {
+        return key.choices().isEmpty() ? key.range() : code(key.choices());
+    }
+
+    private static String plain(String markdown) {
+        return markdown.replaceAll("\\[([^\\[\\]]+)]\\([^)]+\\)", "$1").replace("`", "");
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    }
+}

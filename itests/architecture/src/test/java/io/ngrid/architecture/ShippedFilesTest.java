@@ -1,0 +1,110 @@
+package io.ngrid.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.Authenticator;
+import io.ngrid.amqp.Permission;
+import io.ngrid.spi.settings.ConfigFile;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The feature installs every shipped file, and the files of the AMQP server and of JMS select the defaults. */
+class ShippedFilesTest {
+    private static final Pattern ROW = Pattern.compile("^\\| `([a-zA-Z.]+)` \\| (?:`([^`]*)` )?\\|");
+    private static final Pattern SET = Pattern.compile("^([a-zA-Z.]+) *=(.*)$");
+
+    @Test
+    void amqpFileSelectsTheDefaults() throws Exception {
+        Map<String, String> amqp = file("io.ngrid.amqp.cfg");
+        assertThat(amqp.put("strict.access", "false"))
+                .as("new installations are strict")
+                .isEqualTo("true");
+
+        assertThat(amqp.remove("realm")).isEqualTo("karaf");
+        Authenticator nobody = (user, password) -> Set.of();
+        AmqpConfig shipped =
+                AmqpConfig.builder().authenticator(nobody).settings(amqp).build();
+        AmqpConfig defaults = AmqpConfig.builder().authenticator(nobody).build();
+        assertThat(shipped).usingRecursiveComparison().ignoringFields("grants").isEqualTo(defaults);
+        for (String role : List.of("admin", "manager")) {
+            assertThat(Permission.values())
+                    .allSatisfy(permission -> assertThat(shipped.patterns(role, permission))
+                            .isEqualTo(defaults.patterns(role, permission)));
+        }
+        long settings = Arrays.stream(AmqpConfig.class.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .count();
+        assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
+                .as("one key for each field but the authenticator, the roles and the policies")
+                .hasSize((int) settings - 3);
+    }
+
+    /** This file and its table are written by hand, because most keys of JMS belong to Qpid. */
+    @Test
+    void jmsFileSelectsTheDocumentedDefaults() throws Exception {
+        Map<String, String> jms = file("io.ngrid.jms.cfg");
+        assertThat(page("JMS")).isEqualTo(jms);
+        Method parse = Class.forName("io.ngrid.jms.JmsSettings").getDeclaredMethod("parse", ConfigFile.class);
+        parse.setAccessible(true);
+        assertThat(parse.invoke(null, new ConfigFile(jms))).isEqualTo(parse.invoke(null, new ConfigFile(Map.of())));
+    }
+
+    /** Karaf's etc can be relocated, and an access list installed elsewhere would have no effect. */
+    @Test
+    void featureInstallsFilesWhereKarafReadsThem() throws IOException {
+        String feature = Files.readString(Manual.ROOT.resolve("features/src/main/feature/feature.xml"));
+        Matcher names = Pattern.compile("finalname=\"([^\"]*)\"").matcher(feature);
+        List<String> files =
+                names.results().map(name -> name.group(1)).distinct().toList();
+
+        try (Stream<Path> etc = Files.list(Manual.ROOT.resolve("features/src/main/etc"));
+                Stream<Path> bin = Stream.concat(
+                        Files.list(Manual.ROOT.resolve("features/src/main/bin")),
+                        Stream.of(Path.of("ngrid-launcher.jar")))) {
+            assertThat(files)
+                    .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                    etc.map(file -> "${karaf.etc}/" + file.getFileName()),
+                                    bin.map(file -> "${ngrid.scripts:-${karaf.base}/bin}/" + file.getFileName()))
+                            .toList());
+        }
+    }
+
+    /** Reads the keys and defaults from the first two columns of a section's tables. */
+    private static Map<String, String> page(String section) throws IOException {
+        String page = Files.readString(Manual.ROOT.resolve("docs/configuration.md"));
+        String text = page.split("\n## " + section + "\n", 2)[1].split("\n## ", 2)[0];
+        Map<String, String> settings = new TreeMap<>();
+        for (String line : text.lines().toList()) {
+            Matcher row = ROW.matcher(line);
+            if (row.find()) {
+                settings.put(row.group(1), row.group(2) == null ? "" : row.group(2));
+            }
+        }
+        return settings;
+    }
+
+    private static Map<String, String> file(String name) throws IOException {
+        Map<String, String> settings = new TreeMap<>();
+        for (String line :
+                Files.readAllLines(Manual.ROOT.resolve("features/src/main/etc").resolve(name))) {
+            Matcher setting = SET.matcher(line);
+            if (setting.matches()) {
+                settings.put(setting.group(1), setting.group(2).trim());
+            }
+        }
+        return settings;
+    }
+}
