@@ -106,6 +106,7 @@ class DocumentationTest {
     @Test
     void architecturePageNamesExistingClasses() {
         assertThat(missingClasses(read(ARCHITECTURE))).isEmpty();
+        assertThat(missingClasses(read("docs/internals/recipes.md"))).isEmpty();
     }
 
     @Test
@@ -210,8 +211,7 @@ class DocumentationTest {
         for (MatchResult row : matches(ROW_OF_BUNDLES, text)) {
             List<String> bundles = List.of(row.group(2).replace("`", "").split(", "));
             for (MatchResult name : matches(CLASS, row.group(1))) {
-                if (bundles.stream()
-                        .noneMatch(bundle -> exists(sources, "/" + bundle + "/", name.group(1), null))) {
+                if (bundles.stream().noneMatch(bundle -> exists(sources, "/" + bundle + "/", name.group(1), null))) {
                     missing.add(name.group(1) + " in " + String.join(", ", bundles));
                 }
             }
@@ -221,8 +221,8 @@ class DocumentationTest {
 
     private static boolean exists(List<Path> sources, String directory, String type, String member) {
         return sources.stream()
-                .filter(source ->
-                        source.endsWith(type + ".java") && Manual.name(source).matches("(bundles(/\\w+)?)?" + directory + ".*"))
+                .filter(source -> source.endsWith(type + ".java")
+                        && Manual.name(source).matches("(bundles(/\\w+)?)?" + directory + ".*"))
                 .anyMatch(source -> member == null || read(source).matches("(?s).*\\b" + member + "\\b.*"));
     }
 
