@@ -10,12 +10,12 @@ public interface GatewayDelivery {
      *
      * @return at most {@value #SUSPECT_LOSSES}
      */
-    int losses();
+    int lostDeliveries();
 
     /**
      * Tells whether no time to live applies, as after a redrive.
      *
      * @return true if the element never expires
      */
-    boolean isExempt();
+    boolean neverExpires();
 }

@@ -63,7 +63,7 @@ final class GatewayFixture {
                 + settings.redeliveryDelayMax() + " dead.letter.expired=" + settings.deadLetterExpired() + " policy="
                 + settings.policy());
         Delivery<byte[]> lost = receive(gateway.queue(name, Codecs.bytes()));
-        lines.add("losses " + name + " " + ((GatewayDelivery) lost).losses() + " attempt=" + lost.attempt());
+        lines.add("losses " + name + " " + ((GatewayDelivery) lost).lostDeliveries() + " attempt=" + lost.attempt());
         lost.ack();
         gateway.subscriptions().stream()
                 .filter(subscription -> subscription.name().startsWith(prefix))

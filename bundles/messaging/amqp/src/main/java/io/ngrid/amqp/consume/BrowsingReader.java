@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * Reads each waiting element of a queue once: first the ready ones in the order of delivery, and then those that wait for
  * an earlier one of their group. A scan shows too little of a paused or strict queue, which is listed by sequence instead.
  */
-final class BrowsingReader implements Reader {
+final class BrowsingReader implements QueueReader {
     private static final int MAX_PAGE = 256;
 
     /** Nothing announces the elements that are only listed. */
@@ -32,7 +32,7 @@ final class BrowsingReader implements Reader {
 
     private final Grid grid;
     private final Feed feed;
-    private final Scanner scanner;
+    private final LinkScan linkScan;
 
     // Each call happens after the previous one, so the state needs no lock.
     private final Map<Long, BitSet> seen = new HashMap<>();
@@ -41,11 +41,11 @@ final class BrowsingReader implements Reader {
     BrowsingReader(Grid grid, Feed feed) {
         this.grid = grid;
         this.feed = feed;
-        this.scanner = new Scanner(feed);
+        this.linkScan = new LinkScan(feed);
     }
 
     @Override
-    public CompletableFuture<Batch> read(int max, CompletableFuture<?> stop) {
+    public CompletableFuture<ReadResult> read(int max, CompletableFuture<?> stop) {
         int page = Math.min(max, MAX_PAGE);
         boolean waits = !stop.isDone();
         return grid.call(node -> scan(node, page))
@@ -54,37 +54,37 @@ final class BrowsingReader implements Reader {
                         batch -> waits ? orElse(batch, () -> await(stop)) : CompletableFuture.completedFuture(batch));
     }
 
-    private static CompletableFuture<Batch> orElse(Batch batch, Supplier<CompletableFuture<Batch>> other) {
+    private static CompletableFuture<ReadResult> orElse(ReadResult batch, Supplier<CompletableFuture<ReadResult>> other) {
         return batch.exhausted() ? other.get() : CompletableFuture.completedFuture(batch);
     }
 
-    private CompletableFuture<Batch> await(CompletableFuture<?> stop) {
-        return grid.call(node -> Scanner.await(scanner.on(node), 1, WAIT, stop)).thenApply(elements -> Batch.AGAIN);
+    private CompletableFuture<ReadResult> await(CompletableFuture<?> stop) {
+        return grid.call(node -> LinkScan.await(linkScan.on(node), 1, WAIT, stop)).thenApply(elements -> ReadResult.AGAIN);
     }
 
-    private CompletableFuture<Batch> scan(GatewayNode node, int page) {
-        QueueScan<byte[]> scan = scanner.on(node);
+    private CompletableFuture<ReadResult> scan(GatewayNode node, int page) {
+        QueueScan<byte[]> scan = linkScan.on(node);
         return scan.nextAsync(page, Duration.ZERO)
                 .thenApplyAsync(
                         elements -> {
                             elements.forEach(element -> scan.skip(element.sequence()));
-                            return elements.isEmpty() ? Batch.NOTHING : unseen(elements);
+                            return elements.isEmpty() ? ReadResult.NOTHING : unseen(elements);
                         },
                         grid.converters());
     }
 
-    private Batch list(GatewayNode node, int page) {
+    private ReadResult list(GatewayNode node, int page) {
         DistributedQueue<byte[]> queue = feed.queue(node);
         boolean scanSuffices = !queue.admin().isPaused() && !queue.isStrictlyOrdered();
-        Batch ready = scanSuffices ? Batch.NOTHING : list(queue, ElementState.READY, page);
+        ReadResult ready = scanSuffices ? ReadResult.NOTHING : list(queue, ElementState.READY, page);
         return ready.exhausted() ? list(queue, ElementState.DELAYED, page) : ready;
     }
 
-    private Batch list(DistributedQueue<byte[]> queue, ElementState state, int page) {
+    private ReadResult list(DistributedQueue<byte[]> queue, ElementState state, int page) {
         List<QueueElement<byte[]>> elements =
                 queue.admin().list(state, cursors.getOrDefault(state, 0L), page).elements();
         if (elements.isEmpty()) {
-            return Batch.NOTHING;
+            return ReadResult.NOTHING;
         }
         cursors.put(state, elements.get(elements.size() - 1).sequence() + 1);
         return unseen(elements.stream()
@@ -93,17 +93,17 @@ final class BrowsingReader implements Reader {
                 .toList());
     }
 
-    private Batch unseen(List<QueueElement<byte[]>> elements) {
-        List<Batch.Item> items = new ArrayList<>();
+    private ReadResult unseen(List<QueueElement<byte[]>> elements) {
+        List<ReadResult.Item> items = new ArrayList<>();
         for (QueueElement<byte[]> element : elements) {
             if (markSeen(element.sequence())) {
                 Message message = feed.message(element);
                 if (!message.isExpired() && feed.selector().matches(message)) {
-                    items.add(new Batch.Item(Batch.Fate.SEND, message, null));
+                    items.add(new ReadResult.Item(ReadResult.Fate.SEND, message, null));
                 }
             }
         }
-        return new Batch(items, false);
+        return new ReadResult(items, false);
     }
 
     private boolean markSeen(long sequence) {

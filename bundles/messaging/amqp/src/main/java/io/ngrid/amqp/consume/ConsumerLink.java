@@ -22,7 +22,7 @@ public final class ConsumerLink implements LinkHandler {
     private final Sender link;
 
     /** Null until the link is open. */
-    private @Nullable Consumption consumption;
+    private @Nullable OpenConsumer consumer;
 
     private boolean closed;
 
@@ -45,7 +45,7 @@ public final class ConsumerLink implements LinkHandler {
                     if (failure != null) {
                         throw Refusal.of(failure);
                     }
-                    handler.consumption = new Consumption(client, grid, transactions, link, feed).open();
+                    handler.consumer = new OpenConsumer(client, grid, transactions, link, feed).open();
                 }));
         return handler;
     }
@@ -53,7 +53,7 @@ public final class ConsumerLink implements LinkHandler {
     @Override
     public CompletionStage<?> close(End end) {
         closed = true;
-        Consumption ending = consumption;
+        OpenConsumer ending = consumer;
         if (ending == null) {
             return destinations.release(link, end);
         }
@@ -75,6 +75,6 @@ public final class ConsumerLink implements LinkHandler {
 
     @Override
     public @Nullable ClientLink describe() {
-        return consumption == null ? null : consumption.describe();
+        return consumer == null ? null : consumer.describe();
     }
 }

@@ -39,14 +39,14 @@ final class Dispatcher {
     private final Client client;
     private final Sender link;
     private final Feed feed;
-    private final Reader reader;
+    private final QueueReader reader;
     private final Leases leases;
     private final Settler settler;
     private final Outbox outbox;
-    private final Following following;
+    private final GroupPrefetch groupPrefetch;
     private final BooleanSupplier paused;
     private final PrefetchWindow window;
-    private final IdleDrain idle;
+    private final IdleDrain idleDrain;
 
     /** Completes when the latest read has been dealt with. */
     private CompletableFuture<?> reading = DONE;
@@ -72,7 +72,7 @@ final class Dispatcher {
             Grid grid,
             Sender link,
             Feed feed,
-            Reader reader,
+            QueueReader reader,
             Leases leases,
             Settler settler,
             BooleanSupplier paused,
@@ -92,9 +92,9 @@ final class Dispatcher {
                 ServerTime.of(link.getSession(), client.loop())::nanos,
                 paced,
                 this::wake);
-        this.idle = new IdleDrain(grid, feed, link, () -> client.loop(link).execute(this::wake));
+        this.idleDrain = new IdleDrain(grid, feed, link, () -> client.loop(link).execute(this::wake));
         this.outbox = new Outbox(client, link, settler);
-        this.following = new Following(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
+        this.groupPrefetch = new GroupPrefetch(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
     }
 
     private record LocalQueue(Grid grid, Feed feed) implements PrefetchWindow.Source {
@@ -114,16 +114,16 @@ final class Dispatcher {
     /** Reacts to a change of the link's credit or the session's window. */
     void onFlow() {
         flows++;
-        idle.flowed(link.isDraining());
+        idleDrain.flowed(link.isDraining());
         if (link.isDraining()) {
-            following.drain();
+            groupPrefetch.drain();
         }
         wake();
     }
 
     /** Reacts to the client's decision on a message. */
     void onDecision(boolean inTransaction) {
-        following.decided(inTransaction);
+        groupPrefetch.decided(inTransaction);
         wake();
     }
 
@@ -158,19 +158,19 @@ final class Dispatcher {
         }
         awaitSocket();
         watchDrain();
-        if (idle.isWaiting()) {
+        if (idleDrain.isWaiting()) {
             return;
         }
         if (!leases.hasGroups()) {
-            following.clear();
+            groupPrefetch.clear();
         }
         boolean wants = outbox.isEmpty() && outbox.isOpen() && credit() > 0 && !paused.getAsBoolean();
-        boolean follows = wants && leases.hasGroups() && following.isDue();
+        boolean follows = wants && leases.hasGroups() && groupPrefetch.isDue();
         boolean busy = wants && !link.isDraining() && window.isBusy();
         if (!wants || follows || link.isDraining() || (busy == competing && !hasYielded)) {
             stop.complete(null);
         }
-        if (wants && reading.isDone() && link.isDraining() && idle.findsNothing()) {
+        if (wants && reading.isDone() && link.isDraining() && idleDrain.findsNothing()) {
             drained();
         } else if (wants && reading.isDone()) {
             // A drain must see the messages that acknowledgements have freed in their groups.
@@ -214,7 +214,7 @@ final class Dispatcher {
     private void drained() {
         if (!closed && client.isOpen() && outbox.isEmpty() && link.isDraining()) {
             link.drained();
-            idle.drained(leases.size() == 0);
+            idleDrain.drained(leases.size() == 0);
             cancelDrainTimeout();
         }
     }
@@ -280,11 +280,11 @@ final class Dispatcher {
     }
 
     private CompletableFuture<?> follow() {
-        long interruptions = leases.interruptions();
+        long groupReturns = leases.groupReturns();
         int max = wanted();
-        following.clear();
+        groupPrefetch.clear();
         return handle(reader.follow(leases.lastOfGroups(), max), batch -> {
-            CompletableFuture<?> taken = take(batch, interruptions != leases.interruptions(), max);
+            CompletableFuture<?> taken = take(batch, groupReturns != leases.groupReturns(), max);
             if (link.isDraining()) {
                 endDrainWithMessage();
             }
@@ -292,7 +292,7 @@ final class Dispatcher {
         });
     }
 
-    private CompletableFuture<?> handle(CompletableFuture<Batch> read, Function<Batch, CompletableFuture<?>> then) {
+    private CompletableFuture<?> handle(CompletableFuture<ReadResult> read, Function<ReadResult, CompletableFuture<?>> then) {
         return read.handleAsync(
                         (batch, failure) -> failure == null ? then.apply(batch) : failed(failure), client.loop())
                 .thenCompose(next -> next)
@@ -326,11 +326,11 @@ final class Dispatcher {
     }
 
     /** @param outdated whether the messages may follow one that has been returned since */
-    private CompletableFuture<?> take(Batch batch, boolean outdated, int max) {
+    private CompletableFuture<?> take(ReadResult batch, boolean outdated, int max) {
         problem = "";
         boolean keepsOnlyOne = false;
         if (!batch.items().isEmpty()) {
-            idle.interrupt();
+            idleDrain.interrupt();
             Delivery<byte[]> first = batch.items().get(0).delivery();
             keepsOnlyOne = first != null && window.received(first.id().receipt());
         }
@@ -341,20 +341,20 @@ final class Dispatcher {
             credit = Math.min(1, credit);
         }
         Set<String> returnedGroups = new HashSet<>();
-        for (Batch.Item item : batch.items()) {
+        for (ReadResult.Item item : batch.items()) {
             if (item.delivery() == null) {
                 send(item.message(), null);
                 continue;
             }
             Lease lease = leases.add(item.delivery(), item.message().size());
-            if (item.fate() == Batch.Fate.RELEASE
+            if (item.fate() == ReadResult.Fate.RELEASE
                     || returnedGroups.contains(lease.group)
                     || credit <= 0
                     || bytes >= MAX_OUTBOX_BYTES) {
                 giveBack(item, lease, returnedGroups);
-            } else if (item.fate() == Batch.Fate.DISCARD) {
+            } else if (item.fate() == ReadResult.Fate.DISCARD) {
                 taken = settler.ack(lease);
-            } else if (item.fate() == Batch.Fate.EXPIRE) {
+            } else if (item.fate() == ReadResult.Fate.EXPIRE) {
                 taken = settler.expire(lease);
             } else {
                 credit--;
@@ -365,16 +365,16 @@ final class Dispatcher {
             }
         }
         if (!closed && !batch.items().isEmpty()) {
-            following.found(link.isDraining());
+            groupPrefetch.found(link.isDraining());
         }
         return taken;
     }
 
-    private void giveBack(Batch.Item item, Lease lease, Set<String> returnedGroups) {
+    private void giveBack(ReadResult.Item item, Lease lease, Set<String> returnedGroups) {
         var unused = settler.release(lease);
         if (lease.group != null) {
             returnedGroups.add(lease.group);
-            if (item.fate() == Batch.Fate.RELEASE) {
+            if (item.fate() == ReadResult.Fate.RELEASE) {
                 leases.unfollow(lease.group);
             }
         }
@@ -409,7 +409,7 @@ final class Dispatcher {
     CompletableFuture<?> close() {
         closed = true;
         stop.complete(null);
-        following.cancel();
+        groupPrefetch.cancel();
         window.cancel();
         cancelDrainTimeout();
         outbox.close();

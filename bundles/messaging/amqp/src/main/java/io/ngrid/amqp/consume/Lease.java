@@ -38,25 +38,25 @@ final class Lease {
     /** See {@link io.ngrid.amqp.message.Message#expiryMillis}. */
     long expiryMillis;
 
-    /** See {@link GatewayDelivery#losses}. */
-    final int losses;
+    /** See {@link GatewayDelivery#lostDeliveries}. */
+    final int lostDeliveries;
 
     /** The bytes of its message. */
     final int size;
 
     Lease(Delivery<byte[]> delivery, int size) {
         this.size = size;
-        this.losses = delivery instanceof GatewayDelivery known ? known.losses() : 0;
+        this.lostDeliveries = delivery instanceof GatewayDelivery known ? known.lostDeliveries() : 0;
         this.delivery = delivery.withoutContent();
         this.group = delivery.orderingKey().orElse(null);
     }
 
     /** Whether it has been lost so often that it may be what crashes its consumers. */
     boolean isSuspect() {
-        return losses >= GatewayDelivery.SUSPECT_LOSSES;
+        return lostDeliveries >= GatewayDelivery.SUSPECT_LOSSES;
     }
 
     boolean isRepeat() {
-        return losses > 0 || delivery.attempt() > 1;
+        return lostDeliveries > 0 || delivery.attempt() > 1;
     }
 }

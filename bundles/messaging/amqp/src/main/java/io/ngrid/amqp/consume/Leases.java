@@ -55,7 +55,7 @@ final class Leases implements PrefetchWindow.Held {
     /** Set from the start of a renewal until one succeeds. */
     private @Nullable Future<?> overdue;
 
-    private long interruptions;
+    private long groupReturns;
     private int suspects;
     private int untaken;
     private int settling;
@@ -135,13 +135,13 @@ final class Leases implements PrefetchWindow.Held {
             later.values().forEach(follower -> follower.stale = true);
             later.clear();
             removeIfEmpty(lease.group, group);
-            interruptions++;
+            groupReturns++;
         }
     }
 
     /** Returns a number that changes whenever a message of a group is returned. */
-    long interruptions() {
-        return interruptions;
+    long groupReturns() {
+        return groupReturns;
     }
 
     /** Stops following a group until none of its messages is held. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A read asks for one element, and for twice as many after each read that was filled. Waiting consumers therefore take
  * turns whatever their credit. The size of an element is unknown until it arrives, so reads are sized by the previous one.
  */
-final class LeasingReader implements Reader {
+final class LeasingReader implements QueueReader {
     private static final int MAX_READ = 256;
     private static final int READ_BYTES = 1 << 20;
     private static final int MAX_PAGE = 256;
@@ -38,8 +38,8 @@ final class LeasingReader implements Reader {
     private final Grid grid;
     private final Feed feed;
     private final Duration lease;
-    private final Exclusions exclusions;
-    private final Scanner scanner;
+    private final RefusedElements refused;
+    private final LinkScan linkScan;
     private final @Nullable Lag lag;
     private volatile int limit = 1;
     private volatile int followLimit = 1;
@@ -47,23 +47,23 @@ final class LeasingReader implements Reader {
     /** The number of elements that a scan reads beyond those that are wanted. */
     private volatile int lookahead;
 
-    LeasingReader(Grid grid, Feed feed, Duration lease, Exclusions exclusions) {
+    LeasingReader(Grid grid, Feed feed, Duration lease, RefusedElements refused) {
         this.grid = grid;
         this.feed = feed;
         this.lease = lease;
-        this.exclusions = exclusions;
-        this.scanner = new Scanner(feed);
+        this.refused = refused;
+        this.linkScan = new LinkScan(feed);
         this.lag = feed.lag();
     }
 
     @Override
-    public CompletableFuture<Batch> read(int max, CompletableFuture<?> stop) {
+    public CompletableFuture<ReadResult> read(int max, CompletableFuture<?> stop) {
         int count = Math.min(max, limit);
         boolean waits = !stop.isDone();
         boolean chooses = chooses();
-        CompletableFuture<Batch> read = grid.call(node -> {
+        CompletableFuture<ReadResult> read = grid.call(node -> {
             if (waits && stop.isDone()) {
-                return CompletableFuture.completedFuture(Batch.AGAIN);
+                return CompletableFuture.completedFuture(ReadResult.AGAIN);
             }
             if (lag != null) {
                 lag.reading();
@@ -80,14 +80,14 @@ final class LeasingReader implements Reader {
     }
 
     private boolean chooses() {
-        return !exclusions.isEmpty() || !(feed.selector().isAll() || feed.discardsUnmatched());
+        return !refused.isEmpty() || !(feed.selector().isAll() || feed.discardsUnmatched());
     }
 
     /** The link's own scan has passed the elements that it does not want. */
     @Override
     public CompletableFuture<Boolean> awaitReady(CompletableFuture<?> stop) {
-        return grid.call(node -> Scanner.await(
-                        chooses() ? scanner.on(node) : feed.queue(node).admin().scan(), 1, WAIT, stop))
+        return grid.call(node -> LinkScan.await(
+                        chooses() ? linkScan.on(node) : feed.queue(node).admin().scan(), 1, WAIT, stop))
                 .thenApply(elements -> !elements.isEmpty());
     }
 
@@ -97,14 +97,14 @@ final class LeasingReader implements Reader {
     }
 
     @Override
-    public CompletableFuture<Batch> follow(List<Delivery<byte[]>> held, int max) {
+    public CompletableFuture<ReadResult> follow(List<Delivery<byte[]>> held, int max) {
         int count = Math.min(max, followLimit);
         List<DeliveryId> ids = held.stream().map(Delivery::id).toList();
         // A receive that finds nothing would still be written to the log.
         return grid.call(node -> node.awaitFollowing(feed.name(), ids, CompletableFuture.completedFuture(null))
                         .thenCompose(found -> found
                                 ? convert(feed.queue(node).receiveFollowingAsync(held, count, lease), this::batch)
-                                : CompletableFuture.completedFuture(Batch.NOTHING)))
+                                : CompletableFuture.completedFuture(ReadResult.NOTHING)))
                 .thenCompose(batch -> {
                     followLimit = batch.exhausted() ? followLimit : nextLimit(batch, count, followLimit);
                     return verified(batch);
@@ -118,7 +118,7 @@ final class LeasingReader implements Reader {
                 .isPresent();
     }
 
-    private static int nextLimit(Batch batch, int asked, int limit) {
+    private static int nextLimit(ReadResult batch, int asked, int limit) {
         if (batch.items().size() < asked) {
             return Math.max(1, batch.items().size());
         }
@@ -131,8 +131,8 @@ final class LeasingReader implements Reader {
     }
 
     /** Converts a few elements on the loop on which their call has completed, and all others on a pool. */
-    private <E> CompletableFuture<Batch> convert(
-            CompletableFuture<List<E>> read, Function<List<E>, CompletableFuture<Batch>> conversion) {
+    private <E> CompletableFuture<ReadResult> convert(
+            CompletableFuture<List<E>> read, Function<List<E>, CompletableFuture<ReadResult>> conversion) {
         return read.thenCompose(elements -> {
             boolean isQuick = LoopThread.current() != null
                     && elements.size() <= MAX_QUICK
@@ -143,22 +143,22 @@ final class LeasingReader implements Reader {
         });
     }
 
-    private CompletableFuture<Batch> choose(GatewayNode node, int count, boolean waits, CompletableFuture<?> stop) {
-        LabelledScan scan = scanner.on(node);
+    private CompletableFuture<ReadResult> choose(GatewayNode node, int count, boolean waits, CompletableFuture<?> stop) {
+        LabelledScan scan = linkScan.on(node);
         int page = count + lookahead;
         return convert(
-                waits ? Scanner.await(scan, page, WAIT, stop) : scan.nextAsync(page, Duration.ZERO),
+                waits ? LinkScan.await(scan, page, WAIT, stop) : scan.nextAsync(page, Duration.ZERO),
                 elements -> elements.isEmpty()
-                        ? CompletableFuture.completedFuture(Batch.NOTHING)
+                        ? CompletableFuture.completedFuture(ReadResult.NOTHING)
                         : lease(node, matches(scan, elements, count)));
     }
 
     /** Another consumer may have been faster, which says nothing about the other elements. */
-    private CompletableFuture<Batch> lease(GatewayNode node, List<Long> chosen) {
+    private CompletableFuture<ReadResult> lease(GatewayNode node, List<Long> chosen) {
         return convert(
                 feed.queue(node).receiveChosenAsync(chosen, lease),
                 deliveries ->
-                        deliveries.isEmpty() ? CompletableFuture.completedFuture(Batch.AGAIN) : batch(deliveries));
+                        deliveries.isEmpty() ? CompletableFuture.completedFuture(ReadResult.AGAIN) : batch(deliveries));
     }
 
     private List<Long> matches(LabelledScan scan, List<QueueElement<byte[]>> elements, int count) {
@@ -177,7 +177,7 @@ final class LeasingReader implements Reader {
 
     /** Returns whether the element was skipped. */
     private boolean skipUnlessWanted(LabelledScan scan, QueueElement<byte[]> element) {
-        if (exclusions.contains(element.sequence())) {
+        if (refused.contains(element.sequence())) {
             scan.skip(element.sequence());
             return true;
         } else if (feed.selector().isAll() || feed.discardsUnmatched()) {
@@ -191,38 +191,38 @@ final class LeasingReader implements Reader {
         return !matches;
     }
 
-    private CompletableFuture<Batch> batch(List<Delivery<byte[]>> deliveries) {
+    private CompletableFuture<ReadResult> batch(List<Delivery<byte[]>> deliveries) {
         return feed.messages(deliveries)
                 .exceptionallyCompose(failure -> release(deliveries, failure))
                 .thenApply(messages -> judged(deliveries, messages));
     }
 
-    private Batch judged(List<Delivery<byte[]>> deliveries, List<Message> messages) {
-        List<Batch.Item> items = new ArrayList<>(deliveries.size());
+    private ReadResult judged(List<Delivery<byte[]>> deliveries, List<Message> messages) {
+        List<ReadResult.Item> items = new ArrayList<>(deliveries.size());
         for (Delivery<byte[]> delivery : deliveries) {
             Message message = messages.get(items.size());
-            Batch.Fate fate = fate(delivery, message);
-            Message sent = lag != null && fate == Batch.Fate.SEND ? lag.report(delivery.sequence(), message) : message;
-            items.add(new Batch.Item(fate, sent, delivery));
+            ReadResult.Fate fate = fate(delivery, message);
+            Message sent = lag != null && fate == ReadResult.Fate.SEND ? lag.report(delivery.sequence(), message) : message;
+            items.add(new ReadResult.Item(fate, sent, delivery));
         }
-        return new Batch(items, items.isEmpty());
+        return new ReadResult(items, items.isEmpty());
     }
 
-    private Batch.Fate fate(Delivery<byte[]> delivery, Message message) {
-        if (exclusions.contains(delivery.sequence())) {
-            return Batch.Fate.RELEASE;
+    private ReadResult.Fate fate(Delivery<byte[]> delivery, Message message) {
+        if (refused.contains(delivery.sequence())) {
+            return ReadResult.Fate.RELEASE;
         } else if (!feed.selector().matches(message)) {
-            return feed.discardsUnmatched() ? Batch.Fate.DISCARD : Batch.Fate.RELEASE;
+            return feed.discardsUnmatched() ? ReadResult.Fate.DISCARD : ReadResult.Fate.RELEASE;
         }
-        return message.isExpired() ? Batch.Fate.EXPIRE : Batch.Fate.SEND;
+        return message.isExpired() ? ReadResult.Fate.EXPIRE : ReadResult.Fate.SEND;
     }
 
     /** Discards nothing unless the subscription still has this link's selector, and delivers nothing that has another codec. */
-    private CompletableFuture<Batch> verified(Batch batch) {
+    private CompletableFuture<ReadResult> verified(ReadResult batch) {
         if (batch.items().isEmpty()
                 || (feed.isCurrent(Objects.requireNonNull(batch.items().get(0).delivery())
                                 .id())
-                        && batch.items().stream().noneMatch(item -> item.fate() == Batch.Fate.DISCARD))) {
+                        && batch.items().stream().noneMatch(item -> item.fate() == ReadResult.Fate.DISCARD))) {
             return CompletableFuture.completedFuture(batch);
         }
         return feed.verify().thenApply(ignored -> batch).exceptionallyCompose(failure -> {

@@ -71,7 +71,7 @@ final class Settler {
     private final Grid grid;
     private final Feed feed;
     private final Leases leases;
-    private final Exclusions exclusions;
+    private final RefusedElements refused;
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> latestReturn = latest;
@@ -83,12 +83,12 @@ final class Settler {
     /** Whether the node may hold the batch in flight back until its next call. */
     private boolean mayBeHeld;
 
-    Settler(Client client, Grid grid, Feed feed, Leases leases, Exclusions exclusions) {
+    Settler(Client client, Grid grid, Feed feed, Leases leases, RefusedElements refused) {
         this.client = client;
         this.grid = grid;
         this.feed = feed;
         this.leases = leases;
-        this.exclusions = exclusions;
+        this.refused = refused;
     }
 
     CompletableFuture<Result> ack(Lease lease) {
@@ -117,7 +117,7 @@ final class Settler {
             return discardStale(lease);
         }
         if (feed.holdsDeadLetters()) {
-            exclusions.add(lease.delivery.sequence());
+            refused.add(lease.delivery.sequence());
         }
         return add(lease, Kind.REJECT, Duration.ZERO, reason);
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record TransactionalOutcome(
         Feed feed,
         Leases leases,
-        Outcomes outcomes,
+        OutcomeHandler outcomes,
         Lease lease,
         Outcome outcome,
         Consumer<Settler.Result> confirm,

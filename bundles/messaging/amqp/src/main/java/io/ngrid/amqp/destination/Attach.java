@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One link, with what has been acquired for it. Thread-safe. No method blocks. */
 final class Attach {
-    final Holdings holdings;
+    final AcquiredResources resources;
 
     /** The permanent destination to which the link sends, if any. Only on the loop. */
     @Nullable
@@ -22,7 +22,7 @@ final class Attach {
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
 
     Attach(Grid grid, Client client, Link<?> link) {
-        this.holdings = new Holdings(grid);
+        this.resources = new AcquiredResources(grid);
         this.client = client;
         this.link = link;
     }
@@ -63,7 +63,7 @@ final class Attach {
 
     private void whileAttached(Runnable task) {
         client.loop().execute(() -> {
-            if (!holdings.isReleased()) {
+            if (!resources.isReleased()) {
                 task.run();
             }
         });

@@ -67,12 +67,12 @@ final class Claim {
      * @param prepare run by the first holder while no other can join; it may be repeated, and returns the name of the shared queue
      * @return the name of the shared queue
      */
-    CompletableFuture<String> acquire(Holdings steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
+    CompletableFuture<String> acquire(AcquiredResources steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
         return acquire(steps, prepare, inUse, new Backoff(MIN_PAUSE, MAX_PAUSE));
     }
 
     private CompletableFuture<String> acquire(
-            Holdings steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse, Backoff pauses) {
+            AcquiredResources steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse, Backoff pauses) {
         return steps.step(node -> attempt(node, prepare, inUse))
                 .thenCompose(result -> result.map(CompletableFuture::completedFuture)
                         .orElseGet(() -> grid.after(Duration.ofNanos(pauses.nextNanos()))

@@ -60,7 +60,7 @@ public final class Destinations {
 
     private final Temporaries temporaries;
     private final Feeds feeds;
-    private final Holdings connection;
+    private final AcquiredResources connection;
     private final Map<Link<?>, Attach> attaches = new HashMap<>();
     private final Map<Address, Cached> targets = new LinkedHashMap<>();
     private @Nullable Future<?> watch;
@@ -72,7 +72,7 @@ public final class Destinations {
 
         this.temporaries = new Temporaries(directory.grid, client);
         this.feeds = new Feeds(directory, client, temporaries);
-        this.connection = new Holdings(directory.grid);
+        this.connection = new AcquiredResources(directory.grid);
     }
 
     /** Ends the links that have lost a permission. The addresses of messages are checked again at their next use. */
@@ -134,7 +134,7 @@ public final class Destinations {
         return onLoop(
                 () -> address(attach, remote.isDynamic(), text, remote.getCapabilities())
                         .thenCompose(
-                                address -> resolve(attach.holdings, address, attach::require, mayBeGone, lossless)),
+                                address -> resolve(attach.resources, address, attach::require, mayBeGone, lossless)),
                 target -> {
                     checkAttached(attach);
                     link.setSource(link.getRemoteSource())
@@ -254,7 +254,7 @@ public final class Destinations {
      */
     public CompletableFuture<?> release(Link<?> link, End end) {
         Attach attach = attaches.remove(link);
-        return attach == null ? CompletableFuture.completedFuture(end) : onLoop(() -> attach.holdings.release(end));
+        return attach == null ? CompletableFuture.completedFuture(end) : onLoop(() -> attach.resources.release(end));
     }
 
     /** The client ID goes last, so that its next owner finds the subscriptions free. */
@@ -273,7 +273,7 @@ public final class Destinations {
     private Attach attach(Link<?> link) {
         Attach attach = new Attach(directory.grid, client, link);
         if (closed) {
-            var unused = attach.holdings.release(End.LOST);
+            var unused = attach.resources.release(End.LOST);
         } else {
             attaches.put(link, attach);
         }
@@ -289,14 +289,14 @@ public final class Destinations {
 
     /** @param mayBeGone whether a temporary destination that has ended is no reason for a refusal */
     private CompletableFuture<Target> resolve(
-            Holdings holdings, Address address, Consumer<Runnable> checks, boolean mayBeGone, boolean lossless) {
+            AcquiredResources resources, Address address, Consumer<Runnable> checks, boolean mayBeGone, boolean lossless) {
         Resolver resolver = new Resolver(client, checks);
         Optional<QueueSettings> known = resolver.known(directory.grid.serving(), address, Permission.SEND);
         if (known.isPresent() && !lossless) { // the replica may have outdated settings
             return CompletableFuture.completedFuture(
                     new ResolvedTarget(directory, client, address.text(), known.get(), false));
         }
-        return holdings.step(node -> {
+        return resources.step(node -> {
             QueueSettings settings = resolver.resolve(node, address, Permission.SEND);
             if (lossless) {
                 Lossless.check(node, settings);
@@ -320,7 +320,7 @@ public final class Destinations {
     }
 
     private static void checkAttached(Attach attach) {
-        if (attach.holdings.isReleased()) {
+        if (attach.resources.isReleased()) {
             throw new CancellationException();
         }
     }

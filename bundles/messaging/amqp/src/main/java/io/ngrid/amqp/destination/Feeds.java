@@ -69,7 +69,7 @@ final class Feeds {
     }
 
     private CompletableFuture<Opened> openWithLeader(Attach attach, Address address, SourceRequest request) {
-        return attach.holdings
+        return attach.resources
                 .step(node -> new Resolver(client, attach::require).resolve(node, address, Permission.CONSUME))
                 .thenCompose(found -> {
                     if (address.kind() == Address.Kind.TEMPORARY) {
@@ -79,14 +79,14 @@ final class Feeds {
                             ? subscribe(attach, address.text(), found, request)
                                     .thenApply(feed -> new Opened(feed, true))
                             : claimAsReader(attach, found.name(), request)
-                                    .thenCompose(claimed -> attach.holdings.step(node ->
+                                    .thenCompose(claimed -> attach.resources.step(node ->
                                             new Opened(read(node, attach, address.text(), found, request), false)));
                 });
     }
 
     /** Keeps other clients from deleting a subscription whose queue this link consumes by name. */
     private CompletableFuture<?> claimAsReader(Attach attach, String queue, SourceRequest request) {
-        return attach.holdings
+        return attach.resources
                 .step(node -> node.subscription(
                                 node.origin(queue).map(QueueSettings::name).orElse(queue))
                         .filter(found -> !request.copying() && found.isOfClient()))
@@ -96,9 +96,9 @@ final class Feeds {
                     }
                     String name = found.get().name();
                     Claim claim = directory.claims.create(Claims.ofReaders(name), "shared", () -> {});
-                    attach.holdings.add(end -> claim.release());
+                    attach.resources.add(end -> claim.release());
                     return claim.acquire(
-                            attach.holdings,
+                            attach.resources,
                             node -> name,
                             () -> new Refusal(
                                     AmqpError.RESOURCE_LOCKED,
@@ -108,7 +108,7 @@ final class Feeds {
 
     /** Resumes a durable subscription with the topic and selector that it has. */
     CompletableFuture<Feed> resume(Attach attach, SubscriptionId id, boolean shared) {
-        return attach.holdings
+        return attach.resources
                 .step(node -> durables.find(node, id, shared))
                 .thenCompose(found -> durable(
                         attach,
@@ -142,7 +142,7 @@ final class Feeds {
             }
             String name = Names.unqualified(topic.name());
             // A request that is refused must not take the claim from those who may use the subscription.
-            return attach.holdings
+            return attach.resources
                     .step(node -> durables.plan(node, id, name, selector, request.shared()))
                     .thenCompose(plan -> durable(
                             attach,
@@ -155,13 +155,13 @@ final class Feeds {
         temporaries.reserve(attach);
         VolatileSubscription subscription = new VolatileSubscription(
                 directory.grid,
-                attach.holdings,
+                attach.resources,
                 topic,
                 selector,
                 client.config().subscriberBacklogMax());
         CompletableFuture<OwnedTemporary> owned =
                 id == null ? subscription.open() : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
-        return owned.thenCompose(queue -> attach.holdings.step(node -> {
+        return owned.thenCompose(queue -> attach.resources.step(node -> {
             QueueSettings settings = Catalog.require(node, queue.name());
             Lag lag = new Lag(directory.grid, node, client, queue.name(), address);
             Feed feed = subscriptionFeed(node, attach, address, settings, selector.asPublished(), lag);
@@ -183,14 +183,14 @@ final class Feeds {
             Attach attach, String address, SubscriptionId id, String terms, Function<GatewayNode, String> prepare) {
         Claim claim = claim(attach, id, terms);
         AtomicReference<String> attached = new AtomicReference<>();
-        attach.holdings.add(end -> {
+        attach.resources.add(end -> {
             String queue = attached.get();
             return end == End.CLOSED && queue != null
                     ? claim.release().thenCompose(last -> unsubscribe(id, queue))
                     : claim.release();
         });
-        return whenUnused(() -> claim.acquire(attach.holdings, prepare, () -> inUse(id, terms)), IN_USE_ATTEMPTS)
-                .thenCompose(queue -> attach.holdings.step(node -> {
+        return whenUnused(() -> claim.acquire(attach.resources, prepare, () -> inUse(id, terms)), IN_USE_ATTEMPTS)
+                .thenCompose(queue -> attach.resources.step(node -> {
                     QueueSettings settings = Catalog.require(node, queue);
                     // Only the first holder of the claim has prepared the queue, and thereby checked its own
                     // permission.
@@ -204,7 +204,7 @@ final class Feeds {
 
     private CompletableFuture<?> unsubscribe(SubscriptionId id, String queue) {
         Claim claim = directory.claims.create(id.key(), Holders.EXCLUSIVE, () -> {});
-        Holdings steps = new Holdings(directory.grid);
+        AcquiredResources steps = new AcquiredResources(directory.grid);
         CompletableFuture<String> deleted = whenUnused(
                 () -> claim.acquire(
                         steps,

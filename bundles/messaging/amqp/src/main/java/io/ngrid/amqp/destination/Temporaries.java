@@ -36,14 +36,14 @@ final class Temporaries {
                     "The connection has " + max + " temporary destinations and non-durable subscriptions, which is"
                             + " temporary.max. Delete or close one, or raise the limit.");
         }
-        attach.holdings.add(end -> CompletableFuture.completedFuture(count.decrementAndGet()));
+        attach.resources.add(end -> CompletableFuture.completedFuture(count.decrementAndGet()));
     }
 
     /** Creates a destination that lasts as long as a link. */
     CompletableFuture<Address> create(Attach attach, boolean topic) {
         reserve(attach);
         String codec = topic ? TemporaryTopics.MARKER : Messages.AMQP;
-        return attach.holdings.step(node -> {
+        return attach.resources.step(node -> {
             if (topic || node.featureLevel() < FeatureLevel.CLIENT_FAILOVER) {
                 Catalog.catchUp(node);
             }
@@ -55,7 +55,7 @@ final class Temporaries {
             Set<Attach> links = ConcurrentHashMap.newKeySet();
             consumers.put(name, links);
             owned.onLost(() -> attach.abort(OwnedTemporary.lost("The temporary destination " + name)));
-            attach.holdings.add(end -> {
+            attach.resources.add(end -> {
                 consumers.remove(name);
                 links.forEach(link -> link.refuse(Refusals.gone(name)));
                 return owned.end(true);
@@ -69,7 +69,7 @@ final class Temporaries {
         Set<Attach> links = consumers.get(name);
         if (links != null) {
             links.add(attach);
-            attach.holdings.add(end -> CompletableFuture.completedFuture(links.remove(attach)));
+            attach.resources.add(end -> CompletableFuture.completedFuture(links.remove(attach)));
         }
         if (!consumers.containsKey(name)) {
             throw new Refusal(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** One link's share of a subscription that exists only while it has consumers. No method blocks. */
 final class VolatileSubscription {
     private final Grid grid;
-    private final Holdings holdings;
+    private final AcquiredResources resources;
     private final String topic;
     private final String codec;
     private final HeaderFilter filter;
@@ -26,10 +26,10 @@ final class VolatileSubscription {
     private @Nullable OwnedTemporary owned;
     private @Nullable Boolean endedAsLast;
 
-    VolatileSubscription(Grid grid, Holdings holdings, QueueSettings source, Selector selector, long capacityBytes) {
+    VolatileSubscription(Grid grid, AcquiredResources resources, QueueSettings source, Selector selector, long capacityBytes) {
         this.capacityBytes = capacityBytes;
         this.grid = grid;
-        this.holdings = holdings;
+        this.resources = resources;
         if (TemporaryTopics.isMarker(source)) {
             topic = TemporaryTopics.CARRIER;
             codec = Messages.AMQP;
@@ -43,15 +43,15 @@ final class VolatileSubscription {
 
     /** Creates a subscription for this link alone. */
     CompletableFuture<OwnedTemporary> open() {
-        holdings.add(end -> end(true));
-        return holdings.step(this::create);
+        resources.add(end -> end(true));
+        return resources.step(this::create);
     }
 
     /** Creates or joins a subscription of which every link is an owner. The last one to leave deletes it. */
     CompletableFuture<OwnedTemporary> share(Claim claim, Supplier<Refusal> inUse) {
-        holdings.add(end -> claim.release().exceptionally(failure -> false).thenCompose(this::end));
-        return claim.acquire(holdings, node -> create(node).name(), inUse)
-                .thenCompose(name -> holdings.step(node -> join(node, name)));
+        resources.add(end -> claim.release().exceptionally(failure -> false).thenCompose(this::end));
+        return claim.acquire(resources, node -> create(node).name(), inUse)
+                .thenCompose(name -> resources.step(node -> join(node, name)));
     }
 
     private OwnedTemporary create(GatewayNode node) {

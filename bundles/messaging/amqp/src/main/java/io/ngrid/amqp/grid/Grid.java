@@ -52,11 +52,11 @@ public final class Grid implements AutoCloseable {
 
     // Sends can block while the node has too many pending calls, and selectors can be slow. Neither may delay a
     // settlement.
-    private final ThreadPoolExecutor senders = Threads.pool("send", COMPUTING_THREADS);
-    private final ThreadPoolExecutor converters = Threads.pool("convert", COMPUTING_THREADS);
-    private final ThreadPoolExecutor files = Threads.pool("file", 1);
-    private final ThreadPoolExecutor starters = Threads.pool("call", COMPUTING_THREADS);
-    private final ThreadPoolExecutor blockers = Threads.pool("blocking", BLOCKING_THREADS);
+    private final ThreadPoolExecutor senders = CallPools.pool("send", COMPUTING_THREADS);
+    private final ThreadPoolExecutor converters = CallPools.pool("convert", COMPUTING_THREADS);
+    private final ThreadPoolExecutor files = CallPools.pool("file", 1);
+    private final ThreadPoolExecutor starters = CallPools.pool("call", COMPUTING_THREADS);
+    private final ThreadPoolExecutor blockers = CallPools.pool("blocking", BLOCKING_THREADS);
     private final TaskTimer timer = new TaskTimer("ngrid-amqp-retry");
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final SharedCatchUp sharedCatchUp = new SharedCatchUp(this);
@@ -282,7 +282,7 @@ public final class Grid implements AutoCloseable {
         }
         abandoned.forEach(call -> call.result.completeExceptionally(stopped()));
         timer.close();
-        Threads.stop(senders, converters, files, starters, blockers);
+        CallPools.stop(senders, converters, files, starters, blockers);
     }
 
     private final class Call<T extends @Nullable Object> {

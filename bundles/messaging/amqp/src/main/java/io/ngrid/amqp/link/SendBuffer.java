@@ -38,7 +38,7 @@ public final class SendBuffer {
         return byDestination.getOrDefault(destination, 0L) < max / 8;
     }
 
-    /** The waiting messages of one lane or transaction. Use it only on its connection's loop. */
+    /** The waiting messages of one pipeline or transaction. Use it only on its connection's loop. */
     public final class Hold {
         private final LongConsumer onMemory;
         private String destination = "";

@@ -84,7 +84,7 @@ public final class Messages {
      */
     public static Message fromElement(String queue, String codec, boolean deadLetters, Delivery<byte[]> delivery) {
         GatewayDelivery history = delivery instanceof GatewayDelivery known ? known : null;
-        int repeats = history == null ? 0 : Math.min(1, history.losses());
+        int repeats = history == null ? 0 : Math.min(1, history.lostDeliveries());
         return new Stored(
                         queue,
                         delivery.sequence(),
@@ -96,7 +96,7 @@ public final class Messages {
                         delivery.timeToLive(),
                         Math.max(repeats, delivery.attempt() - 1),
                         deadLetters,
-                        history != null && history.isExempt())
+                        history != null && history.neverExpires())
                 .toMessage(codec, System.currentTimeMillis());
     }
 

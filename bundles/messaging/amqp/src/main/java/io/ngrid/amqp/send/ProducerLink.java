@@ -63,7 +63,7 @@ final class ProducerLink implements LinkHandler {
     private final ServerTime serverTime;
 
     /** The messages that are not answered yet, except those of transactions. */
-    private final Map<Send, Lane> uncommitted = new LinkedHashMap<>();
+    private final Map<Send, SendPipeline> uncommitted = new LinkedHashMap<>();
 
     private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
 
@@ -168,10 +168,10 @@ final class ProducerLink implements LinkHandler {
         Session session = link.getSession();
         if (transaction == null) {
             Send send = new Send(this, delivery, held, producers.afterCommits(session, address, destination), mark);
-            Lane lane = producers.lane(session, address);
-            uncommitted.put(send, lane);
+            SendPipeline pipeline = producers.pipeline(session, address);
+            uncommitted.put(send, pipeline);
             serverTime.requested();
-            lane.add(send);
+            pipeline.add(send);
             return;
         }
         transaction.add(
@@ -263,10 +263,10 @@ final class ProducerLink implements LinkHandler {
     }
 
     /**
-     * Ends the exemption of a message that has left a blocked lane. Each second commit still returns credit, so that the
+     * Ends the exemption of a message that has left a blocked pipeline. Each second commit still returns credit, so that the
      * link's other addresses need not wait for the whole backlog.
      */
-    void leftBlockedLane(boolean committed) {
+    void leftBlockedPipeline(boolean committed) {
         if (committed) {
             cancel(exemption);
             exemption = null;
@@ -320,8 +320,8 @@ final class ProducerLink implements LinkHandler {
     private void exemptBlocked() {
         exemption = null;
         exempt = 0;
-        uncommitted.forEach((send, lane) -> {
-            if (lane.exempts(send)) {
+        uncommitted.forEach((send, pipeline) -> {
+            if (pipeline.exempts(send)) {
                 exempt++;
             }
         });
@@ -371,7 +371,7 @@ final class ProducerLink implements LinkHandler {
             uncommitted.keySet().stream()
                     .filter(send -> !send.delivery.isRemotelySettled())
                     .forEach(send -> send.dropped = true);
-            uncommitted.values().forEach(Lane::onDropped);
+            uncommitted.values().forEach(SendPipeline::onDropped);
         }
         if (uncommitted.isEmpty()) {
             drained.complete(null);
@@ -387,7 +387,7 @@ final class ProducerLink implements LinkHandler {
     private void giveUp() {
         long count = uncommitted.keySet().stream().filter(send -> !send.dropped).count();
         uncommitted.keySet().forEach(send -> send.dropped = true);
-        uncommitted.values().forEach(Lane::onDropped);
+        uncommitted.values().forEach(SendPipeline::onDropped);
         if (count == 0) {
             drained.complete(null);
             return;
@@ -406,7 +406,7 @@ final class ProducerLink implements LinkHandler {
 
     private String blocked() {
         return uncommitted.values().stream()
-                .map(Lane::blocked)
+                .map(SendPipeline::blocked)
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse(awaitingRoom ? creditWithheldReason() : "");

@@ -26,7 +26,7 @@ public final class Producers {
     private final Grid grid;
     private final Destinations destinations;
     private final Transactions transactions;
-    private final Map<Route, Lane> lanes = new HashMap<>();
+    private final Map<Route, SendPipeline> pipelines = new HashMap<>();
 
     /** The latest commit that is under way for each route. */
     private final Map<Route, Commit> commits = new HashMap<>();
@@ -55,9 +55,9 @@ public final class Producers {
         if (previous != null && previous.transaction().equals(transaction)) {
             return DONE;
         }
-        Lane lane = lanes.get(route);
+        SendPipeline pipeline = pipelines.get(route);
         CompletableFuture<?> earlier = CompletableFuture.allOf(
-                previous == null ? DONE : previous.ended(), lane == null ? DONE : lane.flushed());
+                previous == null ? DONE : previous.ended(), pipeline == null ? DONE : pipeline.flushed());
         Commit commit = new Commit(transaction, CompletableFuture.allOf(earlier, transaction.ended()));
         commits.put(route, commit);
         var unused = commit.ended().thenRun(() -> commits.remove(route, commit));
@@ -70,8 +70,8 @@ public final class Producers {
         return latest == null ? target : latest.ended().thenCompose(ended -> target);
     }
 
-    Lane lane(Session session, String address) {
-        return lanes.computeIfAbsent(
-                new Route(session, address), route -> new Lane(client, grid, () -> lanes.remove(route)));
+    SendPipeline pipeline(Session session, String address) {
+        return pipelines.computeIfAbsent(
+                new Route(session, address), route -> new SendPipeline(client, grid, () -> pipelines.remove(route)));
     }
 }

@@ -22,7 +22,7 @@ final class Send {
     /** Set if its client repeats it after a failover with the same mark. */
     final @Nullable Mark mark;
 
-    /** Completes on the loop when it has left its lane. */
+    /** Completes on the loop when it has left its pipeline. */
     final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
     /** Whether it was given up. The step that omits it may run on another thread. */

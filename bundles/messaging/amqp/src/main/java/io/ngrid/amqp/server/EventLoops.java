@@ -37,7 +37,7 @@ final class EventLoops {
         }
     }
 
-    EventLoops(Threads threads) {
+    EventLoops(ServerThreads threads) {
         int count = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
         try {
             for (int i = 0; i < count; i++) {

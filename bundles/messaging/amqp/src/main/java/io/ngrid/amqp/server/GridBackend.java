@@ -5,7 +5,6 @@ import io.ngrid.amqp.destination.Directory;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.LinkHandler;
-import io.ngrid.amqp.links.Links;
 import io.ngrid.amqp.transaction.TransactionIds;
 import io.ngrid.api.NGridNode;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +35,7 @@ final class GridBackend implements Backend {
     @Override
     public Service open(Client client) {
         Destinations destinations = directory.open(client);
-        Links links = new Links(client, grid, destinations, transactionIds);
+        LinkFactory links = new LinkFactory(client, grid, destinations, transactionIds);
         return new Service() {
             @Override
             public CompletionStage<?> claim(String containerId) {

@@ -31,7 +31,7 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final ServerContext context;
-    private final Threads threads = new Threads();
+    private final ServerThreads threads = new ServerThreads();
     private final EventLoops loops = new EventLoops(threads);
     private final TaskTimer maintenance = new TaskTimer("ngrid-amqp-port");
     private final TaskTimer loginChecks = new TaskTimer("ngrid-amqp-login-check");
@@ -199,6 +199,6 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
         for (ServerConnection connection : open) {
             var unused = connection.finished().thenRun(remaining::countDown);
         }
-        Threads.await(CLOSE_TIMEOUT, nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));
+        ServerThreads.await(CLOSE_TIMEOUT, nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));
     }
 }

@@ -25,7 +25,7 @@ final class ServerLink {
     private final Link<?> link;
     private final Unsettled unsettled;
     private final GuardedLoop loop;
-    private final Assembly assembly;
+    private final TransferAssembler assembler;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private @Nullable LinkHandler handler;
     private @Nullable BiConsumer<IncomingDelivery, byte[]> messages;
@@ -41,7 +41,7 @@ final class ServerLink {
         this.link = link;
         this.unsettled = unsettled;
         loop = connection.newLoop(this::failed);
-        assembly = new Assembly(connection.config().messageSizeMax(), connection.budget());
+        assembler = new TransferAssembler(connection.config().messageSizeMax(), connection.budget());
         link.getAttachments().set(ServerLink.class.getName(), this);
         if (link instanceof Receiver receiver) {
             coordinator = receiver.getRemoteTarget() instanceof Coordinator;
@@ -126,7 +126,7 @@ final class ServerLink {
     }
 
     boolean isWithinMessage() {
-        return assembly.isWithinMessage();
+        return assembler.isWithinMessage();
     }
 
     boolean isServing() {
@@ -135,7 +135,7 @@ final class ServerLink {
 
     private void read(IncomingDelivery delivery) {
         if (!isServing() || delivery.isAborted()) {
-            assembly.clear();
+            assembler.clear();
             var unused = delivery.readAll();
             if (delivery.isAborted() || !delivery.isPartial()) {
                 delivery.settle();
@@ -147,7 +147,7 @@ final class ServerLink {
         }
         byte[] message;
         try {
-            message = assembly.read(delivery, oversized != null);
+            message = assembler.read(delivery, oversized != null);
         } catch (Refusal tooLarge) {
             if (oversized == null) {
                 throw tooLarge;
@@ -228,7 +228,7 @@ final class ServerLink {
     void stop(End how) {
         if (end == null) {
             end = how;
-            assembly.clear();
+            assembler.clear();
             if (!attaching) {
                 closeHandler(how);
             }

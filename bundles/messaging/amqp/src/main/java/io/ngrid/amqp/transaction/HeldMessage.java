@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
-/** A message that has arrived and is not committed yet. It is in memory, or in a file of its {@link Backlog}. */
+/** A message that has arrived and is not committed yet. It is in memory, or in a file of its {@link UncommittedMessages}. */
 public final class HeldMessage {
     private final int size;
     private volatile @Nullable Message message;

@@ -40,7 +40,7 @@ public final class Transaction {
     private final Grid grid;
     private final @Nullable Mark mark;
     private final RoomWait room;
-    private final Backlog backlog;
+    private final UncommittedMessages uncommitted;
     private final List<HeldMessage> messages = new ArrayList<>();
     private final List<Work> work = new ArrayList<>();
     private final CompletableFuture<@Nullable Refusal> outcome = new CompletableFuture<>();
@@ -62,7 +62,7 @@ public final class Transaction {
         this.client = client;
         this.grid = grid;
         this.room = new RoomWait(client.loop(), grid);
-        this.backlog = new Backlog(client, grid, room::end);
+        this.uncommitted = new UncommittedMessages(client, grid, room::end);
     }
 
     /**
@@ -84,8 +84,8 @@ public final class Transaction {
         if (message != null) {
             bytes += message.size();
             messages.add(message);
-            backlog.add(message);
-            backlog.relieveConnection();
+            uncommitted.add(message);
+            uncommitted.relieveConnection();
             watchMemory();
         }
 
@@ -105,7 +105,7 @@ public final class Transaction {
 
     /** Open transactions free their memory only when they end, so they must never wait for each other's. */
     private void watchMemory() {
-        if (shortage != null || !backlog.causesShortage()) {
+        if (shortage != null || !uncommitted.causesShortage()) {
             return;
         }
         shortage = client.loop().schedule(SHORTAGE_TIMEOUT, () -> {
@@ -113,7 +113,7 @@ public final class Transaction {
             if (committing) {
                 return;
             }
-            if (backlog.causesShortage() && !backlog.trySpill()) {
+            if (uncommitted.causesShortage() && !uncommitted.trySpill()) {
                 failIfOpen(
                         "The server has neither memory nor a temporary file for it. Commit more often, raise buffer.max, or check the server's java.io.tmpdir.");
             }
@@ -239,12 +239,12 @@ public final class Transaction {
     }
 
     private void await(Step.Blocked blocked, long deadline) {
-        backlog.waitFor(blocked.destination());
+        uncommitted.waitFor(blocked.destination());
         long left = deadline - System.nanoTime();
         if (left <= 0 || failure != null) {
             abort("Its commit has waited in vain: " + blocked.reason(), Work.Cause.OBSTACLE);
-        } else if (backlog.isExceeded(false)) {
-            abort(Backlog.refusal(blocked.reason()), Work.Cause.OBSTACLE);
+        } else if (uncommitted.isExceeded(false)) {
+            abort(UncommittedMessages.refusal(blocked.reason()), Work.Cause.OBSTACLE);
         } else {
             room.start(blocked, Duration.ofNanos(left), turn -> attempt(turn, deadline));
         }
@@ -330,8 +330,8 @@ public final class Transaction {
         cancelTimeout();
         CompletableFuture<?> effects = all(end);
         work.clear();
-        backlog.waitFor(null);
-        messages.forEach(backlog::remove);
+        uncommitted.waitFor(null);
+        messages.forEach(uncommitted::remove);
         messages.clear();
         bytes = 0;
         return effects;

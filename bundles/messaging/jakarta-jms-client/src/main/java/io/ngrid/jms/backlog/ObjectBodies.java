@@ -21,7 +21,7 @@ final class ObjectBodies {
     static Message toMessage(byte[] serialized, Session ngrid) throws JMSException {
         JmsMessage message = (JmsMessage) ngrid.createObjectMessage();
         if (serialized.length > 0) {
-            QpidInternals.setBody(message, new Data(new Binary(serialized)));
+            QpidMessageAccess.setBody(message, new Data(new Binary(serialized)));
         }
         return message;
     }

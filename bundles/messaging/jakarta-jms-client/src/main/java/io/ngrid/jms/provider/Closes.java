@@ -85,7 +85,7 @@ public final class Closes {
 
     /** Closes a session. It fails without an effect if one of its listeners is the caller. */
     public void close(JmsSession session) throws JMSException {
-        QpidInternals.checkNotInListener(session);
+        QpidSessionAccess.checkNotInListener(session);
         try {
             release(session, () -> onOwnThread(session::close));
         } catch (jakarta.jms.IllegalStateException e) {
@@ -97,9 +97,9 @@ public final class Closes {
 
     /** @param callers the threads that are within a method of the context, and may be creating its session */
     void close(JMSContext context, Set<Thread> callers, Action action) throws JMSException {
-        JmsSession session = QpidInternals.session(context);
+        JmsSession session = QpidSessionAccess.session(context);
         if (session != null) {
-            QpidInternals.checkNotInListener(session);
+            QpidSessionAccess.checkNotInListener(session);
         }
         Action close = () -> onOwnThread(() -> {
             callers.add(Thread.currentThread());
@@ -113,19 +113,19 @@ public final class Closes {
 
     /** Throws if the caller is a listener of the connection, which could not wait for itself. */
     public static void checkNotInListener(JmsConnection connection) throws JMSException {
-        for (JmsSession session : QpidInternals.sessions(connection)) {
-            QpidInternals.checkNotInListener(session);
+        for (JmsSession session : QpidSessionAccess.sessions(connection)) {
+            QpidSessionAccess.checkNotInListener(session);
         }
     }
 
     /** Runs an action that closes all consumers of a connection. */
     public void release(JmsConnection connection, Action action) throws JMSException {
-        run(QpidInternals.sessions(connection), id -> true, action);
+        run(QpidSessionAccess.sessions(connection), id -> true, action);
     }
 
     /** Runs an action that closes all consumers of a session. */
     public void release(JmsSession session, Action action) throws JMSException {
-        run(List.of(session), QpidInternals.id(session)::equals, action);
+        run(List.of(session), QpidSessionAccess.id(session)::equals, action);
     }
 
     /** Runs the stop of the connection. It waits for the listeners, and frameworks call it before a close. */
@@ -145,12 +145,12 @@ public final class Closes {
         active.add(close);
         try {
             List<JmsMessageConsumer> listening =
-                    consumers(sessions).filter(QpidInternals::hasListener).toList();
+                    consumers(sessions).filter(QpidSessionAccess::hasListener).toList();
             listening.forEach(consumer -> close.consumers().add(consumer.getConsumerId()));
             listening.forEach(JmsMessageConsumer::stop); // waits for a running call and its acknowledgement
             // The other consumers end only now, because a listener may have been waiting for a reply.
             consumers(sessions).forEach(consumer -> close.consumers().add(consumer.getConsumerId()));
-            sessions.stream().map(QpidInternals::id).forEach(finishDeliveries.andThen(this::forget));
+            sessions.stream().map(QpidSessionAccess::id).forEach(finishDeliveries.andThen(this::forget));
             action.run();
         } finally {
             active.remove(close);
@@ -160,8 +160,8 @@ public final class Closes {
     private Stream<JmsMessageConsumer> consumers(List<JmsSession> sessions) {
         return sessions.stream()
                 .flatMap(session -> Stream.concat(
-                        QpidInternals.consumers(session).stream(),
-                        Stream.ofNullable(lastListeners.get(QpidInternals.id(session)))));
+                        QpidSessionAccess.consumers(session).stream(),
+                        Stream.ofNullable(lastListeners.get(QpidSessionAccess.id(session)))));
     }
 
     void listenerStarts(JmsConsumerInfo consumer) {

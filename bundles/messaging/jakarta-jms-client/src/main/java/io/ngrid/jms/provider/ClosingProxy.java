@@ -82,7 +82,7 @@ public final class ClosingProxy implements InvocationHandler {
                 }
             }
         });
-        return (JMSContext) new ClosingProxy(real, provider, () -> QpidInternals.session(real), callers, close)
+        return (JMSContext) new ClosingProxy(real, provider, () -> QpidSessionAccess.session(real), callers, close)
                 .as(JMSContext.class);
     }
 
@@ -109,7 +109,7 @@ public final class ClosingProxy implements InvocationHandler {
     /** An idle listener container commits after each empty receive. A failure would make it replace its connection during a failover. */
     private void endTransaction(Method method, Object[] arguments) throws Throwable {
         JmsSession current = session.get();
-        boolean isEmpty = current != null && QpidInternals.hasEmptyTransaction(current) && !current.isClosed();
+        boolean isEmpty = current != null && QpidSessionAccess.hasEmptyTransaction(current) && !current.isClosed();
         try {
             var unused = forward(method, arguments);
         } catch (TransactionRolledBackException | TransactionRolledBackRuntimeException e) {
@@ -165,7 +165,7 @@ public final class ClosingProxy implements InvocationHandler {
     /** The server has answered the transaction's sends, so their listeners are ahead in the executor's queue. */
     private void awaitCompletionListeners() {
         JmsSession current = session.get();
-        ExecutorService completions = current == null ? null : QpidInternals.completions(current);
+        ExecutorService completions = current == null ? null : QpidSessionAccess.completions(current);
         if (completions != null) {
             Limit untilClosed =
                     Limit.after(interrupted -> completions.isShutdown(), Duration.ZERO, "its session was closed");

@@ -34,7 +34,7 @@ record ListenerWatch(Prefetched message, Thread.UncaughtExceptionHandler origina
         } finally {
             message.buffer.listenerFailed(message);
             // The task that has ended may have been responsible for all buffered messages.
-            QpidInternals.resumeListener(
+            QpidSessionAccess.resumeListener(
                     (JmsMessageConsumer) message.getConsumerInfo().getDispatcher());
         }
     }

@@ -149,8 +149,8 @@ final class Sends {
         var unused = lifetime.await(
                 Limit.after(Limit.INTERRUPT_GRACE),
                 done -> link.getSession().getProvider().scheduleExecuteAndPump(() -> {
-                    AsyncResult blocked = QpidInternals.blockedSend(link, messageId);
-                    AsyncResult send = blocked != null ? blocked : QpidInternals.unansweredSend(link, messageId);
+                    AsyncResult blocked = QpidSessionAccess.blockedSend(link, messageId);
+                    AsyncResult send = blocked != null ? blocked : QpidSessionAccess.unansweredSend(link, messageId);
                     if (send != null && !send.isComplete()) {
                         send.onFailure(reason);
                     }

@@ -105,12 +105,12 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     @Override
-    public int losses() {
+    public int lostDeliveries() {
         return AttemptCount.losses(attemptCount);
     }
 
     @Override
-    public boolean isExempt() {
+    public boolean neverExpires() {
         return AttemptCount.isExempt(attemptCount);
     }
 

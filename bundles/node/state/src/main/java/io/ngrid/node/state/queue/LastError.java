@@ -7,7 +7,7 @@ import io.ngrid.spi.gateway.GatewayDelivery;
  *
  * @param reasonNumber the number in the body store of the latest reason that a consumer gave; 0 if there is none
  * @param leaseExpired whether a lease has expired since then
- * @param losses see {@link GatewayDelivery#losses}
+ * @param losses see {@link GatewayDelivery#lostDeliveries}
  * @param forClient whether a gateway holds the lease [Q45]; false unless the element is in flight
  */
 public record LastError(long reasonNumber, boolean leaseExpired, int losses, boolean forClient) {

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates a server's threads, so that it can wait for the end of all of them. */
-final class Threads {
-    private static final Logger LOG = LoggerFactory.getLogger(Threads.class);
+final class ServerThreads {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerThreads.class);
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
@@ -28,7 +28,7 @@ final class Threads {
             Thread thread =
                     constructor.apply(task, "ngrid-amqp-" + purpose + "-" + counts.merge(purpose, 1, Integer::sum));
             thread.setDaemon(true);
-            thread.setContextClassLoader(Threads.class.getClassLoader());
+            thread.setContextClassLoader(ServerThreads.class.getClassLoader());
             threads.removeIf(old -> old.getState() == Thread.State.TERMINATED);
             threads.add(thread);
             return thread;

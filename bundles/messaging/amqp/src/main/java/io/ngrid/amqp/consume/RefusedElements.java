@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** The latest elements that a client has refused, and that its link must not get again. Thread-safe. */
-final class Exclusions {
+final class RefusedElements {
     private static final int MAX = 10_000;
 
     private final Set<Long> sequences = new LinkedHashSet<>();

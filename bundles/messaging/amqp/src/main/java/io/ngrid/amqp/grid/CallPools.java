@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Creates and stops the executors that call the node. */
-final class Threads {
+final class CallPools {
     private static final long IDLE_SECONDS = 30;
     private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private Threads() {}
+    private CallPools() {}
 
     /** Returns a pool whose idle threads end. The limits on connections and links bound its queue. */
     static ThreadPoolExecutor pool(String job, int threads) {
@@ -27,7 +27,7 @@ final class Threads {
         return task -> {
             Thread thread = new Thread(() -> run(task), "ngrid-amqp-" + job + "-" + count.incrementAndGet());
             thread.setDaemon(true);
-            thread.setContextClassLoader(Threads.class.getClassLoader());
+            thread.setContextClassLoader(CallPools.class.getClassLoader());
             return thread;
         };
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads the elements for one link, with one call at a time. Its futures complete on any thread. */
-interface Reader {
+interface QueueReader {
     /**
      * Reads up to {@code max} messages.
      *
      * @param stop ends the wait for the first message. If it is done already, the call does not wait
      */
-    CompletableFuture<Batch> read(int max, CompletableFuture<?> stop);
+    CompletableFuture<ReadResult> read(int max, CompletableFuture<?> stop);
 
     /** Waits until an element is ready, without competing for it. The result is whether one was seen. */
     default CompletableFuture<Boolean> awaitReady(CompletableFuture<?> stop) {
@@ -25,7 +25,7 @@ interface Reader {
     }
 
     /** Reads the messages that follow some deliveries in their groups, without waiting. */
-    default CompletableFuture<Batch> follow(List<Delivery<byte[]>> held, int max) {
-        return CompletableFuture.completedFuture(Batch.NOTHING);
+    default CompletableFuture<ReadResult> follow(List<Delivery<byte[]>> held, int max) {
+        return CompletableFuture.completedFuture(ReadResult.NOTHING);
     }
 }

@@ -13,8 +13,8 @@ import org.apache.qpid.jms.provider.amqp.message.AmqpJmsMessageFacade;
 import org.apache.qpid.proton.amqp.messaging.Section;
 
 /** What Qpid JMS does not offer publicly. This jar contains that library, so its version is known. */
-final class QpidInternals {
-    private QpidInternals() {}
+final class QpidMessageAccess {
+    private QpidMessageAccess() {}
 
     static void setBody(JmsMessage message, Section body) {
         try {

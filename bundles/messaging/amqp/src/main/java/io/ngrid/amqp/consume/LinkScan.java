@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The scan of one link, which starts again when the node or the codec changes. It serves one call at a time. */
-final class Scanner {
+final class LinkScan {
     private final Feed feed;
     private volatile @Nullable GatewayNode node;
     private volatile String codec = "";
     private volatile @Nullable LabelledScan scan;
 
-    Scanner(Feed feed) {
+    LinkScan(Feed feed) {
         this.feed = feed;
     }
 

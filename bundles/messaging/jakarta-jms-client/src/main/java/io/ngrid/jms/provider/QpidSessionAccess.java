@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The private members of Qpid JMS that this layer needs. Every artifact contains its own copy of that library, and this class
  * fails at its first use if an update has renamed one of them.
  */
-final class QpidInternals {
+final class QpidSessionAccess {
     private static final Field SESSIONS = field(JmsConnection.class, "sessions");
     private static final Field CONTEXT_SESSION = field(JmsContext.class, "session");
     private static final Field SESSION_INFO = field(JmsSession.class, "sessionInfo");
@@ -38,7 +38,7 @@ final class QpidInternals {
     private static final Method CHECK_COMPLETION_THREAD = method(JmsSession.class, "checkIsCompletionThread");
     private static final Method RESUME_LISTENER = method(JmsMessageConsumer.class, "drainMessageQueueToListener");
 
-    private QpidInternals() {}
+    private QpidSessionAccess() {}
 
     static List<JmsSession> sessions(JmsConnection connection) {
         return map(SESSIONS, connection).values().stream()

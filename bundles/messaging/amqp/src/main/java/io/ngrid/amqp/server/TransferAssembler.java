@@ -10,7 +10,7 @@ import org.apache.qpid.protonj2.types.transport.LinkError;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles the transfers of a link into messages, within the size limit and the budget. */
-final class Assembly {
+final class TransferAssembler {
     /** Counted for each transfer, so that tiny ones cannot use more memory than the budget sees. */
     private static final int CHUNK_OVERHEAD = 32;
 
@@ -20,7 +20,7 @@ final class Assembly {
     private int size;
     private boolean discarding;
 
-    Assembly(int maxSize, Memory.Account budget) {
+    TransferAssembler(int maxSize, Memory.Account budget) {
         this.maxSize = maxSize;
         this.budget = budget;
     }

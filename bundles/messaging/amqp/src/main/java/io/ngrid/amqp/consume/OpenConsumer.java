@@ -32,14 +32,14 @@ import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 import org.jspecify.annotations.Nullable;
 
 /** An open consumer or browser. It passes the events of its link to its parts. Use it only on the connection's loop. */
-final class Consumption {
+final class OpenConsumer {
     private final Client client;
     private final Transactions transactions;
     private final Sender link;
     private final Feed feed;
     private final Leases leases;
     private final Settler settler;
-    private final Outcomes outcomes;
+    private final OutcomeHandler outcomes;
     private final Dispatcher dispatcher;
     private final Outcome defaultOutcome;
 
@@ -51,18 +51,18 @@ final class Consumption {
 
     private boolean closed;
 
-    Consumption(Client client, Grid grid, Transactions transactions, Sender link, Feed feed) {
+    OpenConsumer(Client client, Grid grid, Transactions transactions, Sender link, Feed feed) {
         this.client = client;
         this.transactions = transactions;
         this.link = link;
         this.feed = feed;
-        Exclusions exclusions = new Exclusions();
-        Reader reader = feed.isBrowsing()
+        RefusedElements refused = new RefusedElements();
+        QueueReader reader = feed.isBrowsing()
                 ? new BrowsingReader(grid, feed)
-                : new LeasingReader(grid, feed, Leases.duration(client), exclusions);
+                : new LeasingReader(grid, feed, Leases.duration(client), refused);
         leases = new Leases(client, grid, feed, () -> client.loop(link).execute(this::revoke));
-        settler = new Settler(client, grid, feed, leases, exclusions);
-        outcomes = new Outcomes(client, feed, leases, settler, exclusions, this::resume);
+        settler = new Settler(client, grid, feed, leases, refused);
+        outcomes = new OutcomeHandler(client, feed, leases, settler, refused, this::resume);
         dispatcher = new Dispatcher(
                 client,
                 grid,
@@ -73,7 +73,7 @@ final class Consumption {
                 settler,
                 outcomes::isPaused,
                 client.dialect().isJms() && competes(link, feed));
-        defaultOutcome = Objects.requireNonNullElse(link.getSource().getDefaultOutcome(), Outcomes.FAILED);
+        defaultOutcome = Objects.requireNonNullElse(link.getSource().getDefaultOutcome(), OutcomeHandler.FAILED);
     }
 
     /** Whether other consumers could take the messages that this one prefetches. */
@@ -86,7 +86,7 @@ final class Consumption {
                 && link.getRemoteSenderSettleMode() != SenderSettleMode.SETTLED;
     }
 
-    Consumption open() {
+    OpenConsumer open() {
         link.getSource().setDefaultOutcome(defaultOutcome);
         link.setSenderSettleMode(link.getRemoteSenderSettleMode());
         link.setReceiverSettleMode(link.getRemoteReceiverSettleMode());
@@ -254,7 +254,7 @@ final class Consumption {
                     "The outcome of a settlement is unknown. Connect again; the message may be delivered again."));
         } else {
             boolean applied = result == Settler.Result.APPLIED;
-            delivery.disposition(applied ? (DeliveryState) outcome : Outcomes.FAILED, true);
+            delivery.disposition(applied ? (DeliveryState) outcome : OutcomeHandler.FAILED, true);
         }
     }
 

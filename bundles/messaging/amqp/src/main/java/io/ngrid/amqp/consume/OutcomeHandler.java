@@ -24,7 +24,7 @@ import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out what a consumer's client decides about its messages. Use it only on the connection's loop. */
-final class Outcomes {
+final class OutcomeHandler {
     /** The default outcome, unless the client asks for another. It loses nothing, and cannot repeat forever. */
     static final Modified FAILED = new Modified(true, false);
 
@@ -44,7 +44,7 @@ final class Outcomes {
     private final Feed feed;
     private final Leases leases;
     private final Settler settler;
-    private final Exclusions exclusions;
+    private final RefusedElements refused;
     private final Runnable onResume;
 
     /** Rolled back or recovered, and not returned to the queue yet. */
@@ -58,12 +58,12 @@ final class Outcomes {
     private CompletableFuture<@Nullable Void> paused = CompletableFuture.completedFuture(null);
     private @Nullable End end;
 
-    Outcomes(Client client, Feed feed, Leases leases, Settler settler, Exclusions exclusions, Runnable onResume) {
+    OutcomeHandler(Client client, Feed feed, Leases leases, Settler settler, RefusedElements refused, Runnable onResume) {
         this.client = client;
         this.feed = feed;
         this.leases = leases;
         this.settler = settler;
-        this.exclusions = exclusions;
+        this.refused = refused;
         this.onResume = onResume;
     }
 
@@ -87,7 +87,7 @@ final class Outcomes {
             if (!feed.topic().isEmpty()) { // where it would usually wait for another consumer forever
                 return settler.reject(lease, "its AMQP client reported it as undeliverable");
             }
-            exclusions.add(lease.delivery.sequence());
+            refused.add(lease.delivery.sequence());
         }
         return modified.isDeliveryFailed()
                 ? settler.fail(lease, backoff(lease.delivery.attempt()), FAILED_DELIVERY)

@@ -4,10 +4,10 @@ import io.ngrid.amqp.destination.Target;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.amqp.transaction.Backlog;
 import io.ngrid.amqp.transaction.Marks;
 import io.ngrid.amqp.transaction.RoomWait;
 import io.ngrid.amqp.transaction.Step;
+import io.ngrid.amqp.transaction.UncommittedMessages;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.spi.callback.LogLimiter;
 import io.ngrid.spi.gateway.GatewayNode;
@@ -32,14 +32,14 @@ import org.slf4j.LoggerFactory;
  * <p>One atomic step is in flight at a time, and the next takes what has arrived meanwhile. A later message therefore
  * cannot overtake one that has found its queue full. A step that fails is halved until the message at fault is alone.
  */
-final class Lane {
+final class SendPipeline {
     private static final int MAX_BATCH = 1_000;
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
     /** A blocked step is repeated after this time without a wake, because a filter or limit may have changed. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SendPipeline.class);
     private static final LogLimiter REJECTIONS = new LogLimiter(1);
 
     private final Client client;
@@ -47,7 +47,7 @@ final class Lane {
     private final Runnable onEmpty;
     private final ArrayDeque<Send> sends = new ArrayDeque<>();
     private final RoomWait room;
-    private final Backlog backlog;
+    private final UncommittedMessages uncommitted;
     private int batchLimit = MAX_BATCH;
 
     /** The number of leading messages that are in a step. */
@@ -58,21 +58,21 @@ final class Lane {
     /** Whether an anonymous link has stopped counting the messages against its credit since the last commit. */
     private boolean stalled;
 
-    /** Stays set while the lane commits only in the turns that the leader gives it. */
+    /** Stays set while the pipeline commits only in the turns that the leader gives it. */
     private Step.@Nullable Blocked blocked;
 
-    Lane(Client client, Grid grid, Runnable onEmpty) {
+    SendPipeline(Client client, Grid grid, Runnable onEmpty) {
         this.client = client;
         this.grid = grid;
         this.onEmpty = onEmpty;
         this.room = new RoomWait(client.loop(), grid);
-        this.backlog = new Backlog(client, grid, this::rejectExcess);
+        this.uncommitted = new UncommittedMessages(client, grid, this::rejectExcess);
     }
 
-    /** Adds a message. The lane must not have reported that it is empty. */
+    /** Adds a message. The pipeline must not have reported that it is empty. */
     void add(Send send) {
         sends.add(send);
-        backlog.add(send.message);
+        uncommitted.add(send.message);
         if (!running) {
             running = true;
             client.loop().execute(() -> next(null)); // after the other messages of the same read
@@ -84,12 +84,12 @@ final class Lane {
     private void rejectExcess() {
         while (blocked != null && sends.size() > inFlight) {
             Send newest = sends.getLast();
-            if (!newest.isRejectable() || !backlog.isExceeded(stalled && newest.producer.isAnonymous())) {
+            if (!newest.isRejectable() || !uncommitted.isExceeded(stalled && newest.producer.isAnonymous())) {
                 return;
             }
             Refusal refusal = new Refusal(
                     AmqpError.RESOURCE_LIMIT_EXCEEDED,
-                    "The message was not stored. " + Backlog.refusal(blocked.reason()));
+                    "The message was not stored. " + UncommittedMessages.refusal(blocked.reason()));
             REJECTIONS.warn(
                     LOG, "connection=" + client.id() + " event=amqp_send_rejected: " + refusal.getMessage(), null);
             remove(sends.removeLast(), refusal);
@@ -97,9 +97,9 @@ final class Lane {
     }
 
     private void remove(Send send, @Nullable Refusal refusal) {
-        backlog.remove(send.message);
+        uncommitted.remove(send.message);
         if (blocked != null) {
-            send.producer.leftBlockedLane(refusal == null);
+            send.producer.leftBlockedPipeline(refusal == null);
         }
         send.producer.finished(send, refusal);
         send.ended.complete(null);
@@ -118,7 +118,7 @@ final class Lane {
     /** Returns whether a message of an anonymous link may stop counting against its credit, because it waits. */
     boolean exempts(Send send) {
         stalled = blocked != null;
-        return stalled && (send.isRejectable() || !backlog.isExceeded(true));
+        return stalled && (send.isRejectable() || !uncommitted.isExceeded(true));
     }
 
     /** Notes that some messages were given up, so that they do not keep their memory until the queue has room. */
@@ -226,7 +226,7 @@ final class Lane {
             return;
         }
         blocked = null;
-        backlog.waitFor(null);
+        uncommitted.waitFor(null);
         // A client that waits for each answer has no further message here.
         Linger.Wait wait = sends.isEmpty() || sends.size() >= batchLimit || isLarge(sends.getFirst())
                 ? null
@@ -240,7 +240,7 @@ final class Lane {
 
     private void blocked(Step.Blocked obstacle, List<Send> batch) {
         blocked = obstacle;
-        backlog.waitFor(obstacle.full() == null ? batch.get(0).destination() : obstacle.destination());
+        uncommitted.waitFor(obstacle.full() == null ? batch.get(0).destination() : obstacle.destination());
         rejectExcess();
         int fitting = obstacle.full() == null ? 0 : obstacle.full().fitting();
         // Without a position, the first message may fit, or may not be for the subscription that is full.

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** What one link or connection has acquired, and the steps that are acquiring more. Thread-safe. No method blocks. */
-final class Holdings {
+final class AcquiredResources {
     private final Grid grid;
 
     // Guarded by this.
@@ -20,11 +20,11 @@ final class Holdings {
     private final Set<CompletableFuture<?>> steps = new HashSet<>();
     private boolean released;
 
-    Holdings(Grid grid) {
+    AcquiredResources(Grid grid) {
         this.grid = grid;
     }
 
-    /** Runs a blocking step that is safe to repeat, unless the holdings are released first. */
+    /** Runs a blocking step that is safe to repeat, unless the resources are released first. */
     <T> CompletableFuture<T> step(Function<GatewayNode, T> operation) {
         CompletableFuture<T> started = grid.idempotent(operation);
         synchronized (this) {

@@ -1,4 +1,4 @@
-package io.ngrid.amqp.links;
+package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.consume.ConsumerLink;
 import io.ngrid.amqp.destination.Destinations;
@@ -15,7 +15,7 @@ import org.apache.qpid.protonj2.types.messaging.Terminus;
 import org.apache.qpid.protonj2.types.transactions.Coordinator;
 
 /** Creates the handlers for the links of one connection. Call it on the connection's loop. No method blocks. */
-public final class Links {
+final class LinkFactory {
     private final Client client;
     private final Grid grid;
     private final Destinations destinations;
@@ -23,7 +23,7 @@ public final class Links {
     private final Producers producers;
 
     /** Creates the links of a connection. */
-    public Links(Client client, Grid grid, Destinations destinations, TransactionIds ids) {
+    LinkFactory(Client client, Grid grid, Destinations destinations, TransactionIds ids) {
         this.client = client;
         this.grid = grid;
         this.destinations = destinations;
@@ -32,7 +32,7 @@ public final class Links {
     }
 
     /** Serves a link on which the client sends messages or controls transactions. The handler opens or refuses it. */
-    public LinkHandler attach(Receiver link) {
+    LinkHandler attach(Receiver link) {
         Terminus target = link.getRemoteTarget();
         if (target instanceof Coordinator) {
             return transactions.coordinate(link);
@@ -42,7 +42,7 @@ public final class Links {
     }
 
     /** Serves a link on which the client consumes or browses. The handler opens or refuses it. */
-    public LinkHandler attach(Sender link) {
+    LinkHandler attach(Sender link) {
         return ConsumerLink.open(client, grid, destinations, transactions, link);
     }
 }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param exhausted whether the queue had nothing more for the link
  */
-record Batch(List<Item> items, boolean exhausted) {
-    static final Batch NOTHING = new Batch(List.of(), true);
+record ReadResult(List<Item> items, boolean exhausted) {
+    static final ReadResult NOTHING = new ReadResult(List.of(), true);
 
     /** The result of a read that was stopped, or that has only passed over elements. */
-    static final Batch AGAIN = new Batch(List.of(), false);
+    static final ReadResult AGAIN = new ReadResult(List.of(), false);
 
     /** What is to be done with an element. */
     enum Fate {

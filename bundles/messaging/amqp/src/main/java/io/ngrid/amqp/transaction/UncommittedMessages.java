@@ -15,17 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of a lane's or transaction's uncommitted messages. While they wait, they count in the {@link SendBuffer},
+ * The memory of a pipeline's or transaction's uncommitted messages. While they wait, they count in the {@link SendBuffer},
  * and move to temporary files if that is full. Use it only on the connection's loop.
  */
-public final class Backlog {
+public final class UncommittedMessages {
     /** Bounds the number of waiting messages, whose objects stay in memory. */
     private static final int WEIGHT_PER_MESSAGE = 2 << 10;
 
     /** Less is not worth a file descriptor. */
     private static final int MIN_SPILL_BYTES = 64 << 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UncommittedMessages.class);
     private static final LogLimiter FAILURES = new LogLimiter(1);
 
     private final Client client;
@@ -47,7 +47,7 @@ public final class Backlog {
     private boolean spillFailed;
 
     /** @param onExceeded runs if {@link #isExceeded} may have become true because a file could not be written */
-    public Backlog(Client client, Grid grid, Runnable onExceeded) {
+    public UncommittedMessages(Client client, Grid grid, Runnable onExceeded) {
         this.client = client;
         this.grid = grid;
         this.onExceeded = onExceeded;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.Test;
 
-class ThreadsTest {
+class CallPoolsTest {
     @Test
     void terminatedThreadDoesNotRetainTheBundle() throws Exception {
-        ExecutorService pool = Threads.pool("test", 1);
+        ExecutorService pool = CallPools.pool("test", 1);
         Thread thread = pool.submit(Thread::currentThread).get();
-        assertThat(thread.getContextClassLoader()).isSameAs(Threads.class.getClassLoader());
+        assertThat(thread.getContextClassLoader()).isSameAs(CallPools.class.getClassLoader());
 
         pool.shutdown();
         thread.join();

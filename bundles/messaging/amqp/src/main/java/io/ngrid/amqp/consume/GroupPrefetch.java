@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A client that acknowledges each message gets a group one at a time, so that no message is already on its way when an
  * earlier one fails. A client gets more of a group if it uses transactions, drains its link, or stops acknowledging.
  */
-final class Following {
+final class GroupPrefetch {
     /** After this time without a decision, a client is assumed to acknowledge several messages together. */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -28,7 +28,7 @@ final class Following {
     private boolean transacted;
 
     /** @param awaitFollower waits until a message can follow those that the consumer holds at the time of the call */
-    Following(Client client, Supplier<CompletableFuture<?>> awaitFollower, Runnable onDue) {
+    GroupPrefetch(Client client, Supplier<CompletableFuture<?>> awaitFollower, Runnable onDue) {
         this.client = client;
         this.awaitFollower = awaitFollower;
         this.onDue = onDue;
