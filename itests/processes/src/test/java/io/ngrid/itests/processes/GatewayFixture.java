@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The data that feature level 11 adds to the {@link MessagingFixture}, and its probe. It is also written twice. */
 final class GatewayFixture {
@@ -63,7 +64,7 @@ final class GatewayFixture {
                 + settings.redeliveryDelayMax() + " dead.letter.expired=" + settings.deadLetterExpired() + " policy="
                 + settings.policy());
         Delivery<byte[]> lost = receive(gateway.queue(name, Codecs.bytes()));
-        lines.add("losses " + name + " " + ((GatewayDelivery) lost).lostDeliveries() + " attempt=" + lost.attempt());
+        lines.add("losses " + name + " " + lostDeliveries(lost) + " attempt=" + lost.attempt());
         lost.ack();
         gateway.subscriptions().stream()
                 .filter(subscription -> subscription.name().startsWith(prefix))
@@ -71,6 +72,19 @@ final class GatewayFixture {
                 .sorted()
                 .forEach(lines::add);
         return lines;
+    }
+
+    /** The probe also runs with the jars of release 1.6.0, in which the method has another name. */
+    private static Object lostDeliveries(Delivery<byte[]> delivery) {
+        try {
+            return Stream.of(GatewayDelivery.class.getMethods())
+                    .filter(method -> method.getName().matches("lostDeliveries|losses"))
+                    .findFirst()
+                    .orElseThrow()
+                    .invoke(delivery);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("The lost deliveries cannot be read", e);
+        }
     }
 
     private void send(String queue, String text) {
