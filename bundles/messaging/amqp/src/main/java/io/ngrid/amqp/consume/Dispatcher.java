@@ -3,6 +3,7 @@ package io.ngrid.amqp.consume;
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.destination.Lag;
 import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.grid.NodeAccess;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.link.ServerTime;
@@ -69,7 +70,7 @@ final class Dispatcher {
 
     Dispatcher(
             Client client,
-            Grid grid,
+            NodeAccess grid,
             Sender link,
             Feed feed,
             QueueReader reader,
@@ -92,12 +93,12 @@ final class Dispatcher {
                 ServerTime.of(link.getSession(), client.loop())::nanos,
                 paced,
                 this::wake);
-        this.idleDrain = new IdleDrain(grid, feed, link, () -> client.loop(link).execute(this::wake));
+        this.idleDrain = new IdleDrain(client.loop(), grid, feed, link, () -> client.loop(link).execute(this::wake));
         this.outbox = new Outbox(client, link, settler);
         this.groupPrefetch = new GroupPrefetch(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
     }
 
-    private record LocalQueue(Grid grid, Feed feed) implements PrefetchWindow.Source {
+    private record LocalQueue(NodeAccess grid, Feed feed) implements PrefetchWindow.Source {
         @Override
         public long readyCount() {
             GatewayNode node = grid.node();

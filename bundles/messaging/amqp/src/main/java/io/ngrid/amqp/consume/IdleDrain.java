@@ -1,7 +1,8 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.amqp.destination.Feed;
-import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.grid.NodeAccess;
+import io.ngrid.amqp.link.Loop;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,8 @@ final class IdleDrain {
 
     private static final String DRAINED_NANOS = "ngrid.drained";
 
-    private final Grid grid;
+    private final Loop loop;
+    private final NodeAccess grid;
     private final Feed feed;
     private final Attachments session;
     private final Runnable onCaughtUp;
@@ -27,8 +29,9 @@ final class IdleDrain {
     private @Nullable CompletableFuture<GatewayNode> caughtUp;
     private boolean wasEmpty;
 
-    IdleDrain(Grid grid, Feed feed, Sender link, Runnable onCaughtUp) {
+    IdleDrain(Loop loop, NodeAccess grid, Feed feed, Sender link, Runnable onCaughtUp) {
         this.session = link.getSession().getAttachments();
+        this.loop = loop;
         this.grid = grid;
         this.feed = feed;
         this.onCaughtUp = onCaughtUp;
@@ -39,7 +42,7 @@ final class IdleDrain {
         boolean isIdle = draining
                 && wasEmpty
                 && !feed.isBrowsing()
-                && System.nanoTime() - session.<Long>get(DRAINED_NANOS) >= MIN_PAUSE.toNanos();
+                && loop.nanoTime() - session.<Long>get(DRAINED_NANOS) >= MIN_PAUSE.toNanos();
         caughtUp = isIdle ? grid.sharedCatchUp() : null;
         if (caughtUp != null) {
             var unused = caughtUp.whenComplete((node, failure) -> onCaughtUp.run());
@@ -55,7 +58,7 @@ final class IdleDrain {
     /** Notes the end of a drain. */
     void drained(boolean holdsNothing) {
         wasEmpty = holdsNothing;
-        session.set(DRAINED_NANOS, System.nanoTime());
+        session.set(DRAINED_NANOS, loop.nanoTime());
         caughtUp = null;
     }
 

@@ -1,7 +1,7 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.amqp.destination.Feed;
-import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.grid.NodeAccess;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
@@ -39,7 +39,7 @@ final class Leases implements PrefetchWindow.Held {
     private static final Duration RETRY = Duration.ofMillis(250);
 
     private final Client client;
-    private final Grid grid;
+    private final NodeAccess grid;
     private final Feed feed;
     private final String holder;
     private final Runnable onRevoked;
@@ -63,7 +63,7 @@ final class Leases implements PrefetchWindow.Held {
     private boolean renewing;
     private boolean closed;
 
-    Leases(Client client, Grid grid, Feed feed, Runnable onRevoked) {
+    Leases(Client client, NodeAccess grid, Feed feed, Runnable onRevoked) {
         this.onRevoked = onRevoked;
         this.client = client;
         this.grid = grid;

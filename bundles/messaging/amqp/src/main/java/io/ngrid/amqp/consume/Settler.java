@@ -2,6 +2,7 @@ package io.ngrid.amqp.consume;
 
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.grid.NodeAccess;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
@@ -68,7 +69,7 @@ final class Settler {
     }
 
     private final Client client;
-    private final Grid grid;
+    private final NodeAccess grid;
     private final Feed feed;
     private final Leases leases;
     private final RefusedElements refused;
@@ -83,7 +84,7 @@ final class Settler {
     /** Whether the node may hold the batch in flight back until its next call. */
     private boolean mayBeHeld;
 
-    Settler(Client client, Grid grid, Feed feed, Leases leases, RefusedElements refused) {
+    Settler(Client client, NodeAccess grid, Feed feed, Leases leases, RefusedElements refused) {
         this.client = client;
         this.grid = grid;
         this.feed = feed;

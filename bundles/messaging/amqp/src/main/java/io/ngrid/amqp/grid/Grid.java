@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Calls are not ordered. Futures complete on any thread, and fail with the function's own exception. Cancelling one prevents further
  * attempts.
  */
-public final class Grid implements AutoCloseable {
+public final class Grid implements NodeAccess, AutoCloseable {
     private static final long RETRY_MILLIS = 50;
 
     private static final int BLOCKING_THREADS = 16;
@@ -100,7 +100,7 @@ public final class Grid implements AutoCloseable {
         }
     }
 
-    /** Returns the current node, if any. */
+    @Override
     public @Nullable GatewayNode node() {
         GatewayHost current = host;
         return current == null ? null : current.gateway();
@@ -125,7 +125,7 @@ public final class Grid implements AutoCloseable {
         return call(1, operation);
     }
 
-    /** Like {@link #call(Function)}, for a function that starts a number of operations. */
+    @Override
     public <T extends @Nullable Object> CompletableFuture<T> call(
             int count, Function<GatewayNode, CompletableFuture<T>> operation) {
         return new Call<>(starters, operation, Grid::isUnavailable).start(node -> count <= MAX_QUICK);
@@ -165,7 +165,7 @@ public final class Grid implements AutoCloseable {
         return new Call<T>(blockers, completed(operation), repeats).start(node -> false);
     }
 
-    /** Like {@link #catchUp}, for a caller that may wait a moment, so that several share one read. */
+    @Override
     public CompletableFuture<GatewayNode> sharedCatchUp() {
         return sharedCatchUp.join();
     }
