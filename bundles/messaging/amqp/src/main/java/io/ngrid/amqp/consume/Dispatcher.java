@@ -25,6 +25,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves messages from a queue to a link, as far as the client has credit and reads. One read is in flight at a time, so
  * messages keep the queue's order. Use it only on the connection's loop.
+ *
+ * <p>Idle consumers have precedence over {@linkplain PrefetchWindow#isBusy busy} ones. {@link Contention} has these transitions:
+ *
+ * <pre>
+ * from       to         when
+ * COMPETING  YIELDING   the consumer has become busy, and its read has ended
+ * YIELDING   YIELDED    PrefetchWindow.BUSY has passed since the consumer saw a ready element
+ * YIELDED    YIELDING   the busy consumer starts its one read, which does not wait
+ * any        COMPETING  an idle or draining consumer starts a read
+ * </pre>
  */
 final class Dispatcher {
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -36,6 +46,16 @@ final class Dispatcher {
     private static final long MAX_OUTBOX_BYTES = 8 << 20;
 
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+
+    /** How the consumer shares its queue with other consumers. */
+    private enum Contention {
+        /** The consumer was idle or draining at its latest read, so that read has the same rank as those of other consumers. */
+        COMPETING,
+        /** The consumer is busy or new. While it is busy, it only watches the queue, so that idle consumers get the next element. */
+        YIELDING,
+        /** Idle consumers have had time to take the element that this consumer has seen, so it may read once. */
+        YIELDED
+    }
 
     private final Client client;
     private final Sender link;
@@ -58,13 +78,8 @@ final class Dispatcher {
     private @Nullable Future<?> drainTimeout;
     private long flows;
     private String problem = "";
-    /** Whether the latest read waits in line with the idle consumers. */
-    private boolean competing;
-
-    /** Whether the idle consumers have had time to take the element that this busy one has seen. */
-    private boolean hasYielded;
-
-    private boolean scheduled;
+    private Contention contention = Contention.YIELDING;
+    private boolean wakePending;
     private boolean awaitingSocket;
     private boolean closed;
 
@@ -140,10 +155,10 @@ final class Dispatcher {
 
     /** Continues after the frames that have arrived together. */
     void wake() {
-        if (!scheduled) {
-            scheduled = true;
+        if (!wakePending) {
+            wakePending = true;
             client.loop(link).execute(() -> {
-                scheduled = false;
+                wakePending = false;
                 advance();
             });
         }
@@ -168,7 +183,7 @@ final class Dispatcher {
         boolean wants = outbox.isEmpty() && outbox.isOpen() && credit() > 0 && !paused.getAsBoolean();
         boolean follows = wants && leases.hasGroups() && groupPrefetch.isDue();
         boolean busy = wants && !link.isDraining() && window.isBusy();
-        if (!wants || follows || link.isDraining() || (busy == competing && !hasYielded)) {
+        if (!wants || follows || link.isDraining() || isWaitObsolete(busy)) {
             stop.complete(null);
         }
         if (wants && reading.isDone() && link.isDraining() && idleDrain.findsNothing()) {
@@ -176,10 +191,25 @@ final class Dispatcher {
         } else if (wants && reading.isDone()) {
             // A drain must see the messages that acknowledgements have freed in their groups.
             CompletableFuture<?> earlier = link.isDraining() ? settler.all() : settler.returns();
-            reading =
-                    !earlier.isDone() ? earlier : follows ? follow() : busy && !hasYielded ? yieldToIdle() : read(busy);
+            reading = earlier.isDone() ? startRead(follows, busy) : earlier;
             var unused = reading.whenComplete((ignored, failure) -> wake());
         }
+    }
+
+    /** A consumer that has become busy must stop competing, and one that has become idle must stop yielding. */
+    private boolean isWaitObsolete(boolean busy) {
+        return switch (contention) {
+            case COMPETING -> busy;
+            case YIELDING -> !busy;
+            case YIELDED -> false;
+        };
+    }
+
+    private CompletableFuture<?> startRead(boolean follows, boolean busy) {
+        if (follows) {
+            return follow();
+        }
+        return busy && contention != Contention.YIELDED ? yieldToIdle() : read(busy);
     }
 
     private void awaitSocket() {
@@ -236,7 +266,7 @@ final class Dispatcher {
     private CompletableFuture<?> yieldToIdle() {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         stop = ended;
-        competing = false;
+        contention = Contention.YIELDING;
         return reader.awaitReady(ended)
                 .handleAsync(
                         (seen, failure) -> {
@@ -244,7 +274,7 @@ final class Dispatcher {
                                 return failure == null ? DONE : failed(failure);
                             }
                             Future<?> pause = client.loop()
-                                    .schedule(PrefetchWindow.BUSY, () -> hasYielded = ended.complete(null));
+                                    .schedule(PrefetchWindow.BUSY, () -> endYield(ended));
                             return ended.whenComplete((ignored, never) -> pause.cancel(false));
                         },
                         client.loop())
@@ -252,13 +282,18 @@ final class Dispatcher {
                 .whenCompleteAsync(this::refuseOnFailure, client.loop());
     }
 
+    private void endYield(CompletableFuture<@Nullable Void> wait) {
+        if (wait.complete(null)) {
+            contention = Contention.YIELDED;
+        }
+    }
+
     private CompletableFuture<?> read(boolean busy) {
         boolean draining = link.isDraining();
         long flow = flows;
         int max = wanted();
         stop = draining || busy ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
-        competing = !busy;
-        hasYielded = false;
+        contention = busy ? Contention.YIELDING : Contention.COMPETING;
         return handle(reader.read(max, stop), batch -> {
             boolean current = draining && flow == flows && !paused.getAsBoolean();
             if (current && batch.exhausted()) {

@@ -26,6 +26,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Ends the leases of one consumer in the cluster. One batch is in flight at a time, so decisions take effect in order.
  * Use it only on the connection's loop, where its futures also complete.
+ *
+ * <p>{@link State} has these transitions:
+ *
+ * <pre>
+ * from               to          when
+ * IDLE               SETTLING    a decision arrives
+ * SETTLING           DEFERRABLE  a call starts that has no urgent decision
+ * DEFERRABLE         SETTLING    that call ends, or the settler flushes it
+ * SETTLING           AWAITED     a caller of all() has to wait; a deferrable call is flushed first
+ * SETTLING, AWAITED  IDLE        a batch ends, and no decision is waiting
+ * </pre>
  */
 final class Settler {
     private static final Duration RETRY = Duration.ofMillis(250);
@@ -37,6 +48,17 @@ final class Settler {
         /** The lease had ended before. */
         STALE,
         UNKNOWN
+    }
+
+    private enum State {
+        /** Every decision has its result. */
+        IDLE,
+        /** A batch is about to start, is in flight, or waits for a retry. */
+        SETTLING,
+        /** The node may delay the call in flight until its next write, so that both share an fsync. */
+        DEFERRABLE,
+        /** A caller waits for {@link Settler#all}, so no call is deferrable until the settler is idle. */
+        AWAITED
     }
 
     private static final class Decision {
@@ -76,13 +98,7 @@ final class Settler {
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> latestReturn = latest;
-    private boolean busy;
-
-    /** Whether a caller waits for {@link #all}. */
-    private boolean awaited;
-
-    /** Whether the node may hold the batch in flight back until its next call. */
-    private boolean mayBeHeld;
+    private State state = State.IDLE;
 
     Settler(Client client, NodeAccess grid, Feed feed, Leases leases, RefusedElements refused) {
         this.client = client;
@@ -151,15 +167,18 @@ final class Settler {
     /** Returns a future that completes when all decisions so far have been applied, except acknowledgements in a temporary queue. */
     CompletableFuture<?> all() {
         if (!latest.isDone()) {
-            awaited = true;
             flush();
+            state = State.AWAITED;
         }
         return latest;
     }
 
     private void flush() {
-        GatewayNode node = mayBeHeld ? grid.node() : null;
-        mayBeHeld = false;
+        if (state != State.DEFERRABLE) {
+            return;
+        }
+        state = State.SETTLING;
+        GatewayNode node = grid.node();
         if (node != null) {
             node.flush();
         }
@@ -197,8 +216,8 @@ final class Settler {
         }
         waiting.add(decision);
         latest = decision.future;
-        if (!busy) {
-            busy = true;
+        if (state == State.IDLE) {
+            state = State.SETTLING;
             client.loop().execute(this::next); // after the other dispositions of the same read
         }
         return decision.future;
@@ -209,9 +228,9 @@ final class Settler {
         while (!waiting.isEmpty() && batch.size() < NGridNode.MAX_PARTS) {
             batch.add(waiting.removeFirst());
         }
-        busy = !batch.isEmpty();
-        awaited &= busy;
-        if (busy) {
+        if (batch.isEmpty()) {
+            state = State.IDLE;
+        } else {
             attempt(batch, oneLeaseFromNow());
         }
     }
@@ -225,8 +244,10 @@ final class Settler {
                 batch.stream().filter(decision -> decision.result == null).toList();
         List<Settlement> settlements =
                 open.stream().map(decision -> decision.settlement).toList();
-        boolean mayWait = !awaited && open.stream().noneMatch(decision -> decision.urgent);
-        mayBeHeld = mayWait;
+        boolean mayWait = state != State.AWAITED && open.stream().noneMatch(decision -> decision.urgent);
+        if (mayWait) {
+            state = State.DEFERRABLE;
+        }
         var unused = grid.call(open.size(), node -> node.settle(feed.name(), settlements, mayWait))
                 .whenCompleteAsync(
                         (results, failure) ->
@@ -245,7 +266,9 @@ final class Settler {
     }
 
     private void attempted(List<Decision> batch, long deadline, @Nullable Throwable failure) {
-        mayBeHeld = false;
+        if (state == State.DEFERRABLE) {
+            state = State.SETTLING;
+        }
         // A client relies on its acknowledgements for as long as its connection lives.
         long limit = client.isOpen() ? oneLeaseFromNow() : deadline;
         if (failure != null
