@@ -48,7 +48,7 @@ public final class Transaction {
     private CompletableFuture<?> undone = CompletableFuture.completedFuture(null);
     private long bytes;
     private @Nullable Future<?> timeout;
-    private @Nullable Future<?> shortage;
+    private boolean watchingMemory;
     private boolean committing;
     private boolean hasReturnedMessages;
     private Work.Cause cause = Work.Cause.FAILURE;
@@ -105,11 +105,12 @@ public final class Transaction {
 
     /** Open transactions free their memory only when they end, so they must never wait for each other's. */
     private void watchMemory() {
-        if (shortage != null || !uncommitted.causesShortage()) {
+        if (watchingMemory || !uncommitted.causesShortage()) {
             return;
         }
-        shortage = client.loop().schedule(SHORTAGE_TIMEOUT, () -> {
-            shortage = null;
+        watchingMemory = true;
+        var unused = client.loop().schedule(SHORTAGE_TIMEOUT, () -> {
+            watchingMemory = false;
             if (committing) {
                 return;
             }
