@@ -13,6 +13,7 @@ import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.exceptions.ProviderInvalidDestinationException;
 import org.apache.qpid.jms.provider.exceptions.ProviderTransactionRolledBackException;
 import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out what has become of a commit that has failed without an answer from the server. Thread-safe. */
@@ -59,7 +60,7 @@ final class CommitOutcomes {
                 return rolledBack(failure);
             } else if (refusal instanceof Limit.Reached
                     || lifetime.hasEnded()
-                    || String.valueOf(refusal.getMessage()).contains("amqp:precondition-failed")) {
+                    || AmqpError.PRECONDITION_FAILED.equals(QpidErrorTexts.condition(refusal))) {
                 return unknown(String.valueOf(refusal.getMessage()), failure);
             }
             var unused = lifetime.await(Limit.after(RETRY), result -> {});

@@ -114,8 +114,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
             message.getObject();
             return false;
         } catch (JMSException e) {
-            boolean forbidden = e.getCause() instanceof ClassNotFoundException cause
-                    && String.valueOf(cause.getMessage()).startsWith("Forbidden ");
+            boolean forbidden = QpidErrorTexts.isForbiddenClass(e);
             if (forbidden) {
                 refusal = String.valueOf(e.getMessage());
                 LOG.warn(

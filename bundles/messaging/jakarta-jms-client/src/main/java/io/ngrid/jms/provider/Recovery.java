@@ -19,6 +19,8 @@ import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.exceptions.ProviderIOException;
 import org.apache.qpid.jms.provider.exceptions.ProviderOperationTimedOutException;
 import org.apache.qpid.jms.provider.exceptions.ProviderResourceAllocationException;
+import org.apache.qpid.proton.amqp.Symbol;
+import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,13 +99,13 @@ final class Recovery {
     }
 
     private boolean isPermanent(ProviderException failure) {
-        String message = String.valueOf(failure.getMessage());
+        Symbol condition = QpidErrorTexts.condition(failure);
         return !(connection.hasEnded()
                 || failure instanceof ProviderIOException
                 || failure instanceof ProviderOperationTimedOutException
                 || failure instanceof ProviderResourceAllocationException
-                || message.contains("amqp:resource-locked")
-                || message.contains("amqp:internal-error"));
+                || AmqpError.RESOURCE_LOCKED.equals(condition)
+                || AmqpError.INTERNAL_ERROR.equals(condition));
     }
 
     /** The exception is unchecked, so that the option closeLinksThatFailOnReconnect does not close a link for it. */

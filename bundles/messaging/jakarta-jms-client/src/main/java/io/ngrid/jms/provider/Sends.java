@@ -128,10 +128,9 @@ final class Sends {
                 summary + ". The message may be stored, so repeat it only with the property NGRID_DEDUP_KEY.", failure);
     }
 
-    /** Qpid JMS appends the condition of a server's answer to the message. */
+    /** Returns whether the server has answered the send with an error. The error of a whole connection is no such answer. */
     private static boolean isRefusal(ProviderException failure) {
-        return !(failure instanceof ProviderIOException)
-                && String.valueOf(failure.getMessage()).contains("[condition = ");
+        return !(failure instanceof ProviderIOException) && QpidErrorTexts.condition(failure) != null;
     }
 
     /**
