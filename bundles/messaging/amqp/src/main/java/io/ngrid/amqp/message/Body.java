@@ -112,7 +112,7 @@ final class Body {
         if (!isUtf8(payload)) {
             throw refusal(codec, "bytes that are not UTF-8 text");
         }
-        int error = codec.equals("json") ? JsonSyntax.firstError(payload) : -1;
+        int error = codec.equals("json") ? JsonBodies.firstError(payload) : -1;
         if (error >= 0) {
             throw new Refusal(
                     AmqpError.PRECONDITION_FAILED,

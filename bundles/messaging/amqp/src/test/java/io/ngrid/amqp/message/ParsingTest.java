@@ -192,7 +192,7 @@ class ParsingTest {
                 "[null, {\"a\": [[], {}], \"b\" : false}, 1]\n"
             })
     void acceptsJson(String text) {
-        assertThat(JsonSyntax.firstError(text.getBytes(UTF_8))).isEqualTo(-1);
+        assertThat(JsonBodies.firstError(text.getBytes(UTF_8))).isEqualTo(-1);
     }
 
     @ParameterizedTest
@@ -200,6 +200,9 @@ class ParsingTest {
             strings = {
                 "",
                 " null",
+                "\ufeff1",
+                "1\0",
+                "\"\\u000İ\"",
                 "01",
                 "1.",
                 "-",
@@ -224,14 +227,26 @@ class ParsingTest {
                 "[]]"
             })
     void refusesWhatIsNotJson(String text) {
-        assertThat(JsonSyntax.firstError(text.getBytes(UTF_8))).isNotNegative();
+        assertThat(JsonBodies.firstError(text.getBytes(UTF_8))).isNotNegative();
+    }
+
+    @Test
+    void acceptsJsonBeyondTheDefaultLengthsOfJackson() {
+        String text = "{\"" + "n".repeat(50_001) + "\": " + "1".repeat(1_001) + "}";
+        assertThat(JsonBodies.firstError(text.getBytes(UTF_8))).isEqualTo(-1);
+    }
+
+    @Test
+    void locatesAJsonErrorInBytes() {
+        assertThat(JsonBodies.firstError("[\"é\";1]".getBytes(UTF_8))).isEqualTo(5);
+        assertThat(JsonBodies.firstError("{} {}".getBytes(UTF_8))).isEqualTo(3);
     }
 
     @Test
     void limitsTheNestingOfJsonLikeTheCodec() {
-        assertThat(JsonSyntax.firstError(("[".repeat(1_000) + "]".repeat(1_000)).getBytes(UTF_8)))
+        assertThat(JsonBodies.firstError(("[".repeat(1_000) + "]".repeat(1_000)).getBytes(UTF_8)))
                 .isEqualTo(-1);
-        assertThat(JsonSyntax.firstError(("[".repeat(1_001) + "]".repeat(1_001)).getBytes(UTF_8)))
+        assertThat(JsonBodies.firstError(("[".repeat(1_001) + "]".repeat(1_001)).getBytes(UTF_8)))
                 .isNotNegative();
     }
 }
