@@ -112,8 +112,6 @@ public final class TaskTimer implements AutoCloseable {
                 task = null;
                 task = awaitDue();
                 if (task == null) {
-                    // Felix can keep an ended thread as the owner of a class's lock, and with it this bundle.
-                    Thread.currentThread().setContextClassLoader(null);
                     return;
                 }
                 repeatNanos = run(task);

@@ -3,9 +3,10 @@ package io.ngrid.spi.callback;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
-/** Creates and joins the threads of this package. */
-final class Threads {
+/** Creates threads that do not retain the class loader of a replaced bundle, and joins threads. */
+public final class Threads {
     /** How long a close waits for application code, both before and after interrupting it. */
     static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -15,22 +16,40 @@ final class Threads {
 
     private Threads() {}
 
-    /** Before JDK 24, a thread refers to the class loaders of all callers that created it, unless it is created as a privileged action. */
+    /**
+     * Returns a daemon thread that is not started. It inherits no thread-local values. It inherits the caller's context class loader,
+     * so set another one if the caller can be an application.
+     */
+    public static Thread daemon(String name, Runnable body) {
+        return daemon(name, body, (task, threadName) -> new Thread(null, task, threadName, 0, false));
+    }
+
+    /** Returns a daemon thread of a subclass, which {@code constructor} creates from a task and a name. It is not started. */
     @SuppressWarnings("removal")
-    static Thread daemon(String name, Runnable body) {
-        PrivilegedAction<Thread> creation = () -> new Thread(null, body, name, 0, false);
+    public static Thread daemon(String name, Runnable body, BiFunction<Runnable, String, Thread> constructor) {
+        // Before JDK 24, a thread retains the class loaders of all its creator's callers, unless a privileged action creates it.
+        PrivilegedAction<Thread> creation = () -> constructor.apply(() -> runAndReleaseLoader(body), name);
         Thread thread = Runtime.version().feature() < 24 ? AccessController.doPrivileged(creation) : creation.run();
         thread.setDaemon(true);
         return thread;
     }
 
-    /** A daemon thread whose body starts again if it runs out of memory [D5]. */
-    static Thread repeating(String name, Runnable body) {
+    /** Felix can keep a terminated thread that once loaded a class, and with it that thread's context class loader. */
+    private static void runAndReleaseLoader(Runnable body) {
+        try {
+            body.run();
+        } finally {
+            Thread.currentThread().setContextClassLoader(null);
+        }
+    }
+
+    /** Returns a daemon thread whose body starts again if it runs out of memory [D5]. */
+    public static Thread repeating(String name, Runnable body) {
         return daemon(name, () -> OutOfMemory.retry(body));
     }
 
-    /** Waits up to {@link #GRACE_NANOS} in total. Skips the current thread and preserves its interrupt flag. */
-    static void join(Iterable<Thread> threads) {
+    /** Waits up to one second in total. Skips the current thread and preserves its interrupt flag. */
+    public static void join(Iterable<Thread> threads) {
         long deadline = System.nanoTime() + GRACE_NANOS;
         boolean interrupted = false;
         for (Thread thread : threads) {

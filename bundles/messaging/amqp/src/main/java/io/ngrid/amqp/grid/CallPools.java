@@ -1,5 +1,6 @@
 package io.ngrid.amqp.grid;
 
+import io.ngrid.spi.callback.Threads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -25,20 +26,10 @@ final class CallPools {
     private static ThreadFactory factory(String job) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
-            Thread thread = new Thread(() -> run(task), "ngrid-amqp-" + job + "-" + count.incrementAndGet());
-            thread.setDaemon(true);
+            Thread thread = Threads.daemon("ngrid-amqp-" + job + "-" + count.incrementAndGet(), task);
             thread.setContextClassLoader(CallPools.class.getClassLoader());
             return thread;
         };
-    }
-
-    /** Felix can keep a terminated thread that once loaded another bundle's class, and with it this bundle's class loader. */
-    private static void run(Runnable task) {
-        try {
-            task.run();
-        } finally {
-            Thread.currentThread().setContextClassLoader(null);
-        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ngrid.amqp.server;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.ngrid.spi.callback.Threads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +27,7 @@ final class ServerThreads {
     ThreadFactory factory(String purpose, BiFunction<Runnable, String, Thread> constructor) {
         return task -> {
             Thread thread =
-                    constructor.apply(task, "ngrid-amqp-" + purpose + "-" + counts.merge(purpose, 1, Integer::sum));
-            thread.setDaemon(true);
+                    Threads.daemon("ngrid-amqp-" + purpose + "-" + counts.merge(purpose, 1, Integer::sum), task, constructor);
             thread.setContextClassLoader(ServerThreads.class.getClassLoader());
             threads.removeIf(old -> old.getState() == Thread.State.TERMINATED);
             threads.add(thread);
