@@ -155,18 +155,12 @@ public final class AmqpConfig {
     /**
      * Returns a builder with the defaults. The role {@code admin} may do everything, and {@code manager} may send and
      * consume.
-     *
-     * @return the builder
      */
     public static Builder builder() {
         return new Builder();
     }
 
-    /**
-     * Returns the authenticator that checks logins.
-     *
-     * @return the authenticator
-     */
+    /** Returns the authenticator that checks logins. */
     public Authenticator authenticator() {
         return authenticator;
     }
@@ -185,7 +179,6 @@ public final class AmqpConfig {
      * Returns the addresses for which a role has a permission.
      *
      * @param role the role; its case matters only as described for {@link #strictAccess()}
-     * @param permission the permission
      * @return patterns in which {@code *} stands for any text
      */
     public List<String> patterns(String role, Permission permission) {
@@ -195,8 +188,6 @@ public final class AmqpConfig {
     /**
      * Returns the addresses for which a role has a permission if {@link #strictAccess()} is set.
      *
-     * @param role the role
-     * @param permission the permission
      * @return patterns in which {@code *} stands for any text
      * @since 1.6
      */
@@ -207,9 +198,8 @@ public final class AmqpConfig {
     /**
      * Returns whether the strict access rules apply. An empty permission then grants nothing, the permissions of
      * {@code admin} and {@code manager} go only to roles with exactly those names, another user's subscription needs the
-     * permission on its name, and clients do not recreate a subscription that an operator has deleted.
+     * permission on its name, and clients do not recreate a subscription that an operator has deleted. The key is {@code strict.access}.
      *
-     * @return the value of {@code strict.access}
      * @since 1.6
      */
     public boolean strictAccess() {
@@ -217,240 +207,151 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns how often the logins of open connections are checked again. Zero turns the checks off.
+     * Returns how often the logins of open connections are checked again. Zero turns the checks off. The key is {@code login.check.interval}.
      *
-     * @return the value of {@code login.check.interval}
      * @since 1.6
      */
     public Duration loginCheckInterval() {
         return loginCheckInterval;
     }
 
-    /**
-     * Returns the name or address on which the server listens. Beyond loopback, it requires TLS or {@code insecure}.
-     *
-     * @return the value of {@code host}
-     */
+    /** Returns the name or address on which the server listens. Beyond loopback, it requires TLS or {@code insecure}. The key is {@code host}. */
     public String host() {
         return host;
     }
 
     /**
      * Returns the TCP port: 0 selects a free one, and {@link AmqpConfig#OFF} leaves only the loopback port of
-     * {@link LocalLogin}s.
-     *
-     * @return the value of {@code port}
+     * {@link LocalLogin}s. The key is {@code port}.
      */
     public int port() {
         return port;
     }
 
-    /**
-     * Returns whether passwords and messages may travel unencrypted beyond loopback.
-     *
-     * @return the value of {@code insecure}
-     */
+    /** Returns whether passwords and messages may travel unencrypted beyond loopback. The key is {@code insecure}. */
     public boolean insecure() {
         return insecure;
     }
 
-    /**
-     * Returns the PEM or PKCS12 file with the server's certificate and intermediates, which enables TLS.
-     *
-     * @return the value of {@code tls.certificate}
-     */
+    /** Returns the PEM or PKCS12 file with the server's certificate and intermediates, which enables TLS. The key is {@code tls.certificate}. */
     public Optional<Path> tlsCertificate() {
         return Optional.ofNullable(tlsCertificate);
     }
 
-    /**
-     * Returns the file with the private key, if the certificate's file does not contain it.
-     *
-     * @return the value of {@code tls.key}
-     */
+    /** Returns the file with the private key, if the certificate's file does not contain it. The key is {@code tls.key}. */
     public Optional<Path> tlsKey() {
         return Optional.ofNullable(tlsKey);
     }
 
     /**
      * Returns the file of trusted authorities. If it is set, clients of the configured port need a certificate from one
-     * of them, in addition to their password.
-     *
-     * @return the value of {@code tls.trusted}
+     * of them, in addition to their password. The key is {@code tls.trusted}.
      */
     public Optional<Path> tlsTrusted() {
         return Optional.ofNullable(tlsTrusted);
     }
 
-    /**
-     * Returns the file whose first line is the PKCS12 password.
-     *
-     * @return the value of {@code tls.password.file}
-     */
+    /** Returns the file whose first line is the PKCS12 password. The key is {@code tls.password.file}. */
     public Optional<Path> tlsPasswordFile() {
         return Optional.ofNullable(tlsPasswordFile);
     }
 
-    /**
-     * Returns the allowed TLS versions; none means the JDK's defaults.
-     *
-     * @return the value of {@code tls.protocols}
-     */
+    /** Returns the allowed TLS versions; none means the JDK's defaults. The key is {@code tls.protocols}. */
     public List<String> tlsProtocols() {
         return tlsProtocols;
     }
 
-    /**
-     * Returns the allowed cipher suites; none means the JDK's defaults.
-     *
-     * @return the value of {@code tls.ciphers}
-     */
+    /** Returns the allowed cipher suites; none means the JDK's defaults. The key is {@code tls.ciphers}. */
     public List<String> tlsCiphers() {
         return tlsCiphers;
     }
 
-    /**
-     * Returns the size of the largest frame, in bytes.
-     *
-     * @return the value of {@code frame.size.max}
-     */
+    /** Returns the size of the largest frame, in bytes. The key is {@code frame.size.max}. */
     public int frameSizeMax() {
         return frameSizeMax;
     }
 
-    /**
-     * Returns the size of the largest encoded message that a client may send, in bytes.
-     *
-     * @return the value of {@code message.size.max}
-     */
+    /** Returns the size of the largest encoded message that a client may send, in bytes. The key is {@code message.size.max}. */
     public int messageSizeMax() {
         return messageSizeMax;
     }
 
-    /**
-     * Returns the limit on the bytes of the messages that all connections together keep in memory.
-     *
-     * @return the value of {@code buffer.max}
-     */
+    /** Returns the limit on the bytes of the messages that all connections together keep in memory. The key is {@code buffer.max}. */
     public long bufferMax() {
         return bufferMax;
     }
 
-    /**
-     * Returns the limit on connections, excluding those that use a {@link LocalLogin}.
-     *
-     * @return the value of {@code connections.max}
-     */
+    /** Returns the limit on connections, excluding those that use a {@link LocalLogin}. The key is {@code connections.max}. */
     public int connectionsMax() {
         return connectionsMax;
     }
 
-    /**
-     * Returns the limit on connections that have not logged in yet, for each port.
-     *
-     * @return the value of {@code handshakes.max}
-     */
+    /** Returns the limit on connections that have not logged in yet, for each port. The key is {@code handshakes.max}. */
     public int handshakesMax() {
         return handshakesMax;
     }
 
-    /**
-     * Returns the limit on the sessions of a connection.
-     *
-     * @return the value of {@code sessions.max}
-     */
+    /** Returns the limit on the sessions of a connection. The key is {@code sessions.max}. */
     public int sessionsMax() {
         return sessionsMax;
     }
 
-    /**
-     * Returns the limit on the links of a connection.
-     *
-     * @return the value of {@code links.max}
-     */
+    /** Returns the limit on the links of a connection. The key is {@code links.max}. */
     public int linksMax() {
         return linksMax;
     }
 
-    /**
-     * Returns the limit on the open transactions of a connection.
-     *
-     * @return the value of {@code transactions.max}
-     */
+    /** Returns the limit on the open transactions of a connection. The key is {@code transactions.max}. */
     public int transactionsMax() {
         return transactionsMax;
     }
 
-    /**
-     * Returns the limit on the temporary destinations and non-durable subscriptions of a connection.
-     *
-     * @return the value of {@code temporary.max}
-     */
+    /** Returns the limit on the temporary destinations and non-durable subscriptions of a connection. The key is {@code temporary.max}. */
     public int temporaryMax() {
         return temporaryMax;
     }
 
     /**
      * Returns the limit on the bytes of the messages that a non-durable subscription holds. Beyond it, the oldest are dropped.
+     * The key is {@code subscriber.backlog.max}.
      *
-     * @return the value of {@code subscriber.backlog.max}
      * @since 1.6
      */
     public long subscriberBacklogMax() {
         return subscriberBacklogMax;
     }
 
-    /**
-     * Returns the limit on the characters of a subscription's selector.
-     *
-     * @return the value of {@code selector.length.max}
-     */
+    /** Returns the limit on the characters of a subscription's selector. The key is {@code selector.length.max}. */
     public int selectorLengthMax() {
         return selectorLengthMax;
     }
 
-    /**
-     * Returns the time in which a client must finish TLS, log in and open its connection.
-     *
-     * @return the value of {@code handshake.timeout}
-     */
+    /** Returns the time in which a client must finish TLS, log in and open its connection. The key is {@code handshake.timeout}. */
     public Duration handshakeTimeout() {
         return handshakeTimeout;
     }
 
-    /**
-     * Returns the time after which the server ends a silent connection.
-     *
-     * @return the value of {@code idle.timeout}
-     */
+    /** Returns the time after which the server ends a silent connection. The key is {@code idle.timeout}. */
     public Duration idleTimeout() {
         return idleTimeout;
     }
 
     /**
      * Returns how long the node may be stopped or without a quorum before the server closes and refuses connections, so
-     * that clients fail over. With 0 they wait, as those that use a {@link LocalLogin} always do.
-     *
-     * @return the value of {@code outage.timeout}
+     * that clients fail over. With 0 they wait, as those that use a {@link LocalLogin} always do. The key is {@code outage.timeout}.
      */
     public Duration outageTimeout() {
         return outageTimeout;
     }
 
-    /**
-     * Returns the time after its first message at which an open transaction is rolled back.
-     *
-     * @return the value of {@code transaction.timeout}
-     */
+    /** Returns the time after its first message at which an open transaction is rolled back. The key is {@code transaction.timeout}. */
     public Duration transactionTimeout() {
         return transactionTimeout;
     }
 
     /**
      * Returns the lease that the server renews for the messages that a client holds. If the server's process dies, they
-     * return to their queues after this time, or after 10 s if that is shorter.
-     *
-     * @return the value of {@code lease}
+     * return to their queues after this time, or after 10 s if that is shorter. The key is {@code lease}.
      */
     public Duration lease() {
         return lease;
@@ -458,26 +359,20 @@ public final class AmqpConfig {
 
     /**
      * Returns the delay after the second failed delivery of a message, which doubles with each further one.
-     *
-     * @return the value of {@code redelivery.delay}
+     * The key is {@code redelivery.delay}.
      */
     public Duration redeliveryDelay() {
         return redeliveryDelay;
     }
 
-    /**
-     * Returns the longest delay after a failed delivery.
-     *
-     * @return the value of {@code redelivery.delay.max}
-     */
+    /** Returns the longest delay after a failed delivery. The key is {@code redelivery.delay.max}. */
     public Duration redeliveryDelayMax() {
         return redeliveryDelayMax;
     }
 
     /**
-     * Returns the delay after the first failed delivery of a message.
+     * Returns the delay after the first failed delivery of a message. The key is {@code redelivery.delay.first}.
      *
-     * @return the value of {@code redelivery.delay.first}
      * @since 1.9
      */
     public Duration redeliveryDelayFirst() {
@@ -485,19 +380,13 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns whether a message without a deduplication property is deduplicated by its message ID.
-     *
-     * @return the value of {@code deduplicate.by.message.id}
+     * Returns whether a message without a deduplication property is deduplicated by its message ID. The key is {@code deduplicate.by.message.id}.
      */
     public boolean deduplicateByMessageId() {
         return deduplicateByMessageId;
     }
 
-    /**
-     * Returns whether clients with the permission create queues and topics by using them.
-     *
-     * @return the value of {@code auto.create}
-     */
+    /** Returns whether clients with the permission create queues and topics by using them. The key is {@code auto.create}. */
     public boolean autoCreate() {
         return autoCreate;
     }
@@ -544,12 +433,7 @@ public final class AmqpConfig {
 
         private Builder() {}
 
-        /**
-         * Sets the authenticator that checks logins. It is required unless the port is {@link AmqpConfig#OFF}.
-         *
-         * @param value the authenticator
-         * @return this builder
-         */
+        /** Sets the authenticator that checks logins. It is required unless the port is {@link AmqpConfig#OFF}. */
         public Builder authenticator(Authenticator value) {
             authenticator = Objects.requireNonNull(value);
             return this;
@@ -559,9 +443,7 @@ public final class AmqpConfig {
          * Sets the addresses for which a role has a permission, in place of the previous ones.
          *
          * @param role the role, in any case
-         * @param permission the permission
          * @param patterns addresses in which {@code *} stands for any text
-         * @return this builder
          */
         public Builder role(String role, Permission permission, String... patterns) {
             grants.put(role, permission, List.of(patterns));
@@ -573,7 +455,6 @@ public final class AmqpConfig {
          *
          * @param pattern an address, with {@code *} for any text
          * @param settings keys of a policy's file, such as {@code max.deliveries}, with their values
-         * @return this builder
          * @throws ConfigurationException if a key or value is invalid, or another policy has the pattern
          * @since 1.6
          */
@@ -586,10 +467,8 @@ public final class AmqpConfig {
         }
 
         /**
-         * Sets {@code strict.access}.
+         * Sets {@code strict.access}; see {@link AmqpConfig#strictAccess()}.
          *
-         * @param value see {@link AmqpConfig#strictAccess()}
-         * @return this builder
          * @since 1.6
          */
         public Builder strictAccess(boolean value) {
@@ -598,10 +477,8 @@ public final class AmqpConfig {
         }
 
         /**
-         * Sets {@code login.check.interval}.
+         * Sets {@code login.check.interval}; see {@link AmqpConfig#loginCheckInterval()}.
          *
-         * @param value see {@link AmqpConfig#loginCheckInterval()}
-         * @return this builder
          * @since 1.6
          */
         public Builder loginCheckInterval(Duration value) {
@@ -609,209 +486,117 @@ public final class AmqpConfig {
             return this;
         }
 
-        /**
-         * Sets {@code host}.
-         *
-         * @param value see {@link AmqpConfig#host()}
-         * @return this builder
-         */
+        /** Sets {@code host}; see {@link AmqpConfig#host()}. */
         public Builder host(String value) {
             host = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code port}.
-         *
-         * @param value see {@link AmqpConfig#port()}
-         * @return this builder
-         */
+        /** Sets {@code port}; see {@link AmqpConfig#port()}. */
         public Builder port(int value) {
             port = value;
             return this;
         }
 
-        /**
-         * Sets {@code insecure}.
-         *
-         * @param value see {@link AmqpConfig#insecure()}
-         * @return this builder
-         */
+        /** Sets {@code insecure}; see {@link AmqpConfig#insecure()}. */
         public Builder insecure(boolean value) {
             insecure = value;
             return this;
         }
 
-        /**
-         * Sets {@code tls.certificate}.
-         *
-         * @param value see {@link AmqpConfig#tlsCertificate()}
-         * @return this builder
-         */
+        /** Sets {@code tls.certificate}; see {@link AmqpConfig#tlsCertificate()}. */
         public Builder tlsCertificate(Path value) {
             tlsCertificate = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code tls.key}.
-         *
-         * @param value see {@link AmqpConfig#tlsKey()}
-         * @return this builder
-         */
+        /** Sets {@code tls.key}; see {@link AmqpConfig#tlsKey()}. */
         public Builder tlsKey(Path value) {
             tlsKey = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code tls.trusted}.
-         *
-         * @param value see {@link AmqpConfig#tlsTrusted()}
-         * @return this builder
-         */
+        /** Sets {@code tls.trusted}; see {@link AmqpConfig#tlsTrusted()}. */
         public Builder tlsTrusted(Path value) {
             tlsTrusted = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code tls.password.file}.
-         *
-         * @param value see {@link AmqpConfig#tlsPasswordFile()}
-         * @return this builder
-         */
+        /** Sets {@code tls.password.file}; see {@link AmqpConfig#tlsPasswordFile()}. */
         public Builder tlsPasswordFile(Path value) {
             tlsPasswordFile = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code tls.protocols}.
-         *
-         * @param value see {@link AmqpConfig#tlsProtocols()}
-         * @return this builder
-         */
+        /** Sets {@code tls.protocols}; see {@link AmqpConfig#tlsProtocols()}. */
         public Builder tlsProtocols(String... value) {
             tlsProtocols = List.of(value);
             return this;
         }
 
-        /**
-         * Sets {@code tls.ciphers}.
-         *
-         * @param value see {@link AmqpConfig#tlsCiphers()}
-         * @return this builder
-         */
+        /** Sets {@code tls.ciphers}; see {@link AmqpConfig#tlsCiphers()}. */
         public Builder tlsCiphers(String... value) {
             tlsCiphers = List.of(value);
             return this;
         }
 
-        /**
-         * Sets {@code frame.size.max}.
-         *
-         * @param value see {@link AmqpConfig#frameSizeMax()}
-         * @return this builder
-         */
+        /** Sets {@code frame.size.max}; see {@link AmqpConfig#frameSizeMax()}. */
         public Builder frameSizeMax(long value) {
             frameSizeMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code message.size.max}.
-         *
-         * @param value see {@link AmqpConfig#messageSizeMax()}
-         * @return this builder
-         */
+        /** Sets {@code message.size.max}; see {@link AmqpConfig#messageSizeMax()}. */
         public Builder messageSizeMax(long value) {
             messageSizeMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code buffer.max}.
-         *
-         * @param value see {@link AmqpConfig#bufferMax()}
-         * @return this builder
-         */
+        /** Sets {@code buffer.max}; see {@link AmqpConfig#bufferMax()}. */
         public Builder bufferMax(long value) {
             bufferMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code connections.max}.
-         *
-         * @param value see {@link AmqpConfig#connectionsMax()}
-         * @return this builder
-         */
+        /** Sets {@code connections.max}; see {@link AmqpConfig#connectionsMax()}. */
         public Builder connectionsMax(int value) {
             connectionsMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code handshakes.max}.
-         *
-         * @param value see {@link AmqpConfig#handshakesMax()}
-         * @return this builder
-         */
+        /** Sets {@code handshakes.max}; see {@link AmqpConfig#handshakesMax()}. */
         public Builder handshakesMax(int value) {
             handshakesMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code sessions.max}.
-         *
-         * @param value see {@link AmqpConfig#sessionsMax()}
-         * @return this builder
-         */
+        /** Sets {@code sessions.max}; see {@link AmqpConfig#sessionsMax()}. */
         public Builder sessionsMax(int value) {
             sessionsMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code links.max}.
-         *
-         * @param value see {@link AmqpConfig#linksMax()}
-         * @return this builder
-         */
+        /** Sets {@code links.max}; see {@link AmqpConfig#linksMax()}. */
         public Builder linksMax(int value) {
             linksMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code transactions.max}.
-         *
-         * @param value see {@link AmqpConfig#transactionsMax()}
-         * @return this builder
-         */
+        /** Sets {@code transactions.max}; see {@link AmqpConfig#transactionsMax()}. */
         public Builder transactionsMax(int value) {
             transactionsMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code temporary.max}.
-         *
-         * @param value see {@link AmqpConfig#temporaryMax()}
-         * @return this builder
-         */
+        /** Sets {@code temporary.max}; see {@link AmqpConfig#temporaryMax()}. */
         public Builder temporaryMax(int value) {
             temporaryMax = value;
             return this;
         }
 
         /**
-         * Sets {@code subscriber.backlog.max}.
+         * Sets {@code subscriber.backlog.max}; see {@link AmqpConfig#subscriberBacklogMax()}.
          *
-         * @param value see {@link AmqpConfig#subscriberBacklogMax()}
-         * @return this builder
          * @since 1.6
          */
         public Builder subscriberBacklogMax(long value) {
@@ -819,99 +604,57 @@ public final class AmqpConfig {
             return this;
         }
 
-        /**
-         * Sets {@code selector.length.max}.
-         *
-         * @param value see {@link AmqpConfig#selectorLengthMax()}
-         * @return this builder
-         */
+        /** Sets {@code selector.length.max}; see {@link AmqpConfig#selectorLengthMax()}. */
         public Builder selectorLengthMax(int value) {
             selectorLengthMax = value;
             return this;
         }
 
-        /**
-         * Sets {@code handshake.timeout}.
-         *
-         * @param value see {@link AmqpConfig#handshakeTimeout()}
-         * @return this builder
-         */
+        /** Sets {@code handshake.timeout}; see {@link AmqpConfig#handshakeTimeout()}. */
         public Builder handshakeTimeout(Duration value) {
             handshakeTimeout = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code idle.timeout}.
-         *
-         * @param value see {@link AmqpConfig#idleTimeout()}
-         * @return this builder
-         */
+        /** Sets {@code idle.timeout}; see {@link AmqpConfig#idleTimeout()}. */
         public Builder idleTimeout(Duration value) {
             idleTimeout = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code outage.timeout}.
-         *
-         * @param value see {@link AmqpConfig#outageTimeout()}
-         * @return this builder
-         */
+        /** Sets {@code outage.timeout}; see {@link AmqpConfig#outageTimeout()}. */
         public Builder outageTimeout(Duration value) {
             outageTimeout = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code transaction.timeout}.
-         *
-         * @param value see {@link AmqpConfig#transactionTimeout()}
-         * @return this builder
-         */
+        /** Sets {@code transaction.timeout}; see {@link AmqpConfig#transactionTimeout()}. */
         public Builder transactionTimeout(Duration value) {
             transactionTimeout = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code lease}.
-         *
-         * @param value see {@link AmqpConfig#lease()}
-         * @return this builder
-         */
+        /** Sets {@code lease}; see {@link AmqpConfig#lease()}. */
         public Builder lease(Duration value) {
             lease = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code redelivery.delay}.
-         *
-         * @param value see {@link AmqpConfig#redeliveryDelay()}
-         * @return this builder
-         */
+        /** Sets {@code redelivery.delay}; see {@link AmqpConfig#redeliveryDelay()}. */
         public Builder redeliveryDelay(Duration value) {
             redeliveryDelay = Objects.requireNonNull(value);
             return this;
         }
 
-        /**
-         * Sets {@code redelivery.delay.max}.
-         *
-         * @param value see {@link AmqpConfig#redeliveryDelayMax()}
-         * @return this builder
-         */
+        /** Sets {@code redelivery.delay.max}; see {@link AmqpConfig#redeliveryDelayMax()}. */
         public Builder redeliveryDelayMax(Duration value) {
             redeliveryDelayMax = Objects.requireNonNull(value);
             return this;
         }
 
         /**
-         * Sets {@code redelivery.delay.first}.
+         * Sets {@code redelivery.delay.first}; see {@link AmqpConfig#redeliveryDelayFirst()}.
          *
-         * @param value see {@link AmqpConfig#redeliveryDelayFirst()}
-         * @return this builder
          * @since 1.9
          */
         public Builder redeliveryDelayFirst(Duration value) {
@@ -919,23 +662,13 @@ public final class AmqpConfig {
             return this;
         }
 
-        /**
-         * Sets {@code deduplicate.by.message.id}.
-         *
-         * @param value see {@link AmqpConfig#deduplicateByMessageId()}
-         * @return this builder
-         */
+        /** Sets {@code deduplicate.by.message.id}; see {@link AmqpConfig#deduplicateByMessageId()}. */
         public Builder deduplicateByMessageId(boolean value) {
             deduplicateByMessageId = value;
             return this;
         }
 
-        /**
-         * Sets {@code auto.create}.
-         *
-         * @param value see {@link AmqpConfig#autoCreate()}
-         * @return this builder
-         */
+        /** Sets {@code auto.create}; see {@link AmqpConfig#autoCreate()}. */
         public Builder autoCreate(boolean value) {
             autoCreate = value;
             return this;
@@ -945,8 +678,6 @@ public final class AmqpConfig {
          * Sets values by the keys and in the syntax of {@code io.ngrid.amqp.cfg}. An empty value changes nothing,
          * except as described for {@link AmqpConfig#strictAccess()}, which itself needs a value.
          *
-         * @param settings the values by key
-         * @return this builder
          * @throws ConfigurationException if a key is unknown or a value is malformed
          */
         public Builder settings(Map<String, String> settings) {
@@ -957,7 +688,6 @@ public final class AmqpConfig {
         /**
          * Validates the settings, which may look up the host name.
          *
-         * @return the configuration
          * @throws ConfigurationException if a setting is invalid; the message names the first one
          */
         public AmqpConfig build() {

@@ -17,18 +17,12 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
      */
     int port();
 
-    /**
-     * Serves a node from now on, in place of the previous one. Connections stay open.
-     *
-     * @param node the node
-     */
+    /** Serves a node from now on, in place of the previous one. Connections stay open. */
     void bind(NGridNode node);
 
     /**
      * Stops using a node, if it is the current one. Connections wait for the next node, at most for
      * {@link AmqpConfig#outageTimeout()} unless they use a {@link LocalLogin}.
-     *
-     * @param node the node
      */
     void unbind(NGridNode node);
 
@@ -37,7 +31,6 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
      * The server then closes the producers and consumers that have lost their permission, and the connections of users who
      * have none left.
      *
-     * @param config the configuration
      * @since 1.6
      */
     void updateAccess(AmqpConfig config);
@@ -47,7 +40,6 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
      *
      * @param user the name under which the connections appear
      * @param roles the roles of the connections
-     * @return the credential
      * @throws io.ngrid.api.NGridException if the server is closed, or no loopback port can be opened
      */
     LocalLogin issueLogin(String user, Set<String> roles);

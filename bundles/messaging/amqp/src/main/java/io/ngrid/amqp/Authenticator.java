@@ -24,14 +24,7 @@ public interface Authenticator {
      */
     Set<String> authenticate(String user, String password) throws Exception;
 
-    /**
-     * Returns an authenticator that knows one user.
-     *
-     * @param user the user name
-     * @param password the password
-     * @param roles the user's roles
-     * @return the authenticator
-     */
+    /** Returns an authenticator that knows one user. */
     static Authenticator of(String user, String password, String... roles) {
         byte[] expected =
                 Objects.requireNonNull(password, "the password is not set").getBytes(StandardCharsets.UTF_8);
@@ -42,12 +35,7 @@ public interface Authenticator {
                         : Set.of();
     }
 
-    /**
-     * Returns an authenticator that asks another one about the logins that this one refuses.
-     *
-     * @param other the second authenticator
-     * @return the combination
-     */
+    /** Returns an authenticator that asks another one about the logins that this one refuses. */
     default Authenticator or(Authenticator other) {
         return (user, password) -> {
             Set<String> roles = authenticate(user, password);

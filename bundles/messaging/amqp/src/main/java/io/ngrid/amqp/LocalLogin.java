@@ -21,11 +21,7 @@ public interface LocalLogin extends AutoCloseable {
      */
     String user();
 
-    /**
-     * Returns the password.
-     *
-     * @return the password
-     */
+    /** Returns the password. */
     String password();
 
     /** Revokes the credential, and starts to close the connections that have used it. */

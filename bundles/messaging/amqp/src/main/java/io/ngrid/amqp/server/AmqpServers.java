@@ -17,8 +17,6 @@ public final class AmqpServers {
      * {@link AmqpServer#problem()} and keeps trying.
      *
      * @param node a node that NGrid has provided, which the server does not close
-     * @param config the configuration
-     * @return the server
      */
     public static AmqpServer start(NGridNode node, AmqpConfig config) {
         Backend backend = new GridBackend();
@@ -26,12 +24,7 @@ public final class AmqpServers {
         return RunningServer.start(config, backend);
     }
 
-    /**
-     * Starts a server whose clients wait until it is given a node with {@link AmqpServer#bind}.
-     *
-     * @param config the configuration
-     * @return the server
-     */
+    /** Starts a server whose clients wait until it is given a node with {@link AmqpServer#bind}. */
     public static AmqpServer start(AmqpConfig config) {
         return RunningServer.start(config, new GridBackend());
     }

@@ -143,7 +143,6 @@ public final class NGridConnectionFactory
      * Returns whether one of this factory's connections currently has a node. A connection counts from its first use until it is
      * closed, except while it reconnects. This method does not block.
      *
-     * @return true if at least one connection counts
      * @since 1.9
      */
     public boolean isConnected() {
