@@ -1,8 +1,8 @@
 package io.ngrid.spi.gateway;
 
-/** Implemented by the deliveries of a {@link GatewayNode}. Below feature level 11, they know neither losses nor exemptions. */
+/** Implemented by the deliveries of a {@link GatewayNode}. Below feature level 11, its methods return 0 and false. */
 public interface GatewayDelivery {
-    /** From this number of losses, an element is leased alone, and the expiry of its lease can count an attempt [Q45]. */
+    /** From this number of lost deliveries, an element is leased alone, and the expiry of its lease can count an attempt [Q45]. */
     int SUSPECT_LOSSES = 3;
 
     /**

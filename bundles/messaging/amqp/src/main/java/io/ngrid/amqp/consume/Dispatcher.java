@@ -23,7 +23,7 @@ import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves messages from a queue to a link, as far as the client has credit and reads. One read is in flight at a time, so
+ * Moves messages from a queue to a link, while the client has credit and reads its socket. One read is in flight at a time, so
  * messages keep the queue's order. Use it only on the connection's loop.
  *
  * <p>Idle consumers have precedence over {@linkplain PrefetchWindow#isBusy busy} ones. {@link Contention} has these transitions:
@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 final class Dispatcher {
     private static final Duration RETRY = Duration.ofMillis(500);
 
-    /** Without a cluster, a drain is answered after this time, before its client gives the link up. */
+    /** If the cluster does not respond, a drain is answered after this time, so that the client does not close the link. */
     private static final Duration MAX_DRAIN = Duration.ofSeconds(20);
 
-    /** What a read has leased beyond this size is released, because large messages can follow small ones. */
+    /** The messages of a read beyond this size are released. A read is sized by earlier messages, which may have been smaller. */
     private static final long MAX_OUTBOX_BYTES = 8 << 20;
 
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
@@ -69,14 +69,17 @@ final class Dispatcher {
     private final PrefetchWindow window;
     private final IdleDrain idleDrain;
 
-    /** Completes when the latest read has been dealt with. */
+    /** Completes when the next read may start: the previous one has been processed, or the awaited settlements have ended. */
     private CompletableFuture<?> reading = DONE;
 
-    /** Ends the wait of the latest read. */
+    /** Completing this future makes the read in flight stop waiting for a message. The read can still return messages. */
     private CompletableFuture<@Nullable Void> stop = new CompletableFuture<>();
 
     private @Nullable Future<?> drainTimeout;
+
+    /** Counts the flow frames. Only a read that began after the latest one can end a drain. */
     private long flows;
+
     private String problem = "";
     private Contention contention = Contention.YIELDING;
     private boolean wakePending;
@@ -143,7 +146,7 @@ final class Dispatcher {
         wake();
     }
 
-    /** Reacts to the first report about a message. */
+    /** Reacts to the client's first disposition of a message; see {@link PrefetchWindow#reported}. */
     void onProgress(boolean stillHeld) {
         window.reported(stillHeld);
     }
@@ -153,7 +156,7 @@ final class Dispatcher {
         return window.reportsTaking();
     }
 
-    /** Continues after the frames that have arrived together. */
+    /** Schedules one call of {@link #advance}, which runs after all frames that have arrived together. */
     void wake() {
         if (!wakePending) {
             wakePending = true;
@@ -250,19 +253,25 @@ final class Dispatcher {
         }
     }
 
-    /** It does not wait for memory, which its own connection's messages for this full queue may occupy. */
+    /**
+     * Returns the size of the next read, which is one message if memory is short. Waiting for memory could deadlock, because the
+     * connection's own sends may occupy it until this queue has room.
+     */
     private int wanted() {
         return client.budget().hasRoom() ? credit() : 1;
     }
 
-    /** Returns the credit that may be used. */
+    /** Returns the link's credit, limited by the prefetch window and by the backlog of a non-durable subscription. */
     private int credit() {
         Lag lag = feed.lag();
         int backlogRoom = lag == null || link.isDraining() ? Integer.MAX_VALUE : lag.room(leases.untakenBytes());
         return Math.min(Math.min(link.getCredit(), backlogRoom), window.room(link.isDraining()));
     }
 
-    /** An idle consumer on any node takes an element as soon as it is ready, so one that stays has found none. */
+    /**
+     * Waits for a ready element, and then gives other consumers time to take it. An idle consumer on any node takes an element
+     * immediately, so an element that remains shows that no consumer is idle.
+     */
     private CompletableFuture<?> yieldToIdle() {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         stop = ended;
@@ -361,7 +370,10 @@ final class Dispatcher {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** @param outdated whether the messages may follow one that has been returned since */
+    /**
+     * Sends or settles each message of a read. The read is {@code outdated} if a message of a group has returned to the queue
+     * meanwhile. All its messages are then released, because they could overtake the returned one.
+     */
     private CompletableFuture<?> take(ReadResult batch, boolean outdated, int max) {
         problem = "";
         boolean keepsOnlyOne = false;
@@ -441,7 +453,7 @@ final class Dispatcher {
         return outbox.isEmpty() || link.getCredit() <= 0 ? problem : "the client does not read";
     }
 
-    /** Stops, and returns a future that completes when nothing more can be leased. */
+    /** Stops dispatching. The result completes when the read in flight has ended, after which no lease is added. */
     CompletableFuture<?> close() {
         closed = true;
         stop.complete(null);

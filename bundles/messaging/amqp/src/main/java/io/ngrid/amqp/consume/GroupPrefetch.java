@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a consumer asks for the messages that follow those it holds in their groups. Use it only on the
+ * Decides when a consumer reads <em>followers</em>, the next messages of the groups that it holds. Use it only on the
  * connection's loop.
  *
- * <p>A client that acknowledges each message gets a group one at a time, so that no message is already on its way when an
+ * <p>A client that acknowledges each message gets a group one at a time, so that no message is already in flight when an
  * earlier one fails. A client gets more of a group if it uses transactions, drains its link, or stops acknowledging.
  */
 final class GroupPrefetch {
@@ -34,7 +34,7 @@ final class GroupPrefetch {
         this.onDue = onDue;
     }
 
-    /** Returns whether to ask now, and otherwise arranges to be asked again. */
+    /** Returns whether to read followers now. Otherwise {@code onDue} runs when a client that may need a follower can get one. */
     boolean isDue() {
         // NGrid's factory reports each message that its application takes without acknowledging it.
         boolean mayNeedMore = transacted || client.dialect() != Dialect.NGRID_JMS;
@@ -77,11 +77,11 @@ final class GroupPrefetch {
     void found(boolean draining) {
         due = due || transacted || draining;
         if (watch != null) {
-            watch(); // for the new groups too
+            watch(); // the new watch includes the groups of these messages
         }
     }
 
-    /** Notes that the consumer asks now, or has nothing to ask for. */
+    /** Notes that the consumer starts to read followers, or holds no group. */
     void clear() {
         due = false;
         cancel();

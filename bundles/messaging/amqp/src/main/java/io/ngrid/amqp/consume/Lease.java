@@ -10,29 +10,29 @@ final class Lease {
     final Delivery<byte[]> delivery;
     final @Nullable String group;
 
-    /** Whether the client has got it and has not decided on it yet. */
+    /** Whether the message was sent to the client, which has not decided on it yet. */
     boolean withClient;
 
-    /** Whether it has expired, or an earlier message of its group was returned. It must not be acknowledged then. */
+    /** Whether the lease has expired, or an earlier message of its group was returned. A stale lease must not be acknowledged. */
     boolean stale;
 
-    /** Whether the client should be told not to start it: its lease has ended in the cluster, or could not be renewed. */
+    /** Whether the client should skip the message, because the lease has ended in the cluster or could not be renewed. */
     boolean revoked;
 
     /** Whether a renewal has found that the lease has ended in the cluster. */
     boolean ended;
 
-    /** Whether its outcome is decided, and waits only for the cluster. */
+    /** Whether the message's outcome is decided, and waits only for the cluster. */
     boolean settling;
 
-    /** Whether the client has decided on it, or has reported with the state {@code received} that its application has it. */
+    /** Whether the client has decided on the message, or has reported with the state {@code received} that its application has it. */
     boolean taken;
 
-    /** The latest transaction that has rolled back and left it with the client. */
+    /** The latest transaction that has rolled back and left the message with the client. */
     @Nullable
     Binary rolledBackIn;
 
-    /** Whether it was sent while the consumer held nothing else. */
+    /** Whether the message was sent while the consumer held nothing else. */
     boolean alone;
 
     /** See {@link io.ngrid.amqp.message.Message#expiryMillis}. */
@@ -51,7 +51,7 @@ final class Lease {
         this.group = delivery.orderingKey().orElse(null);
     }
 
-    /** Whether it has been lost so often that it may be what crashes its consumers. */
+    /** Whether the message has been lost so often that it may be causing its consumers to crash. */
     boolean isSuspect() {
         return lostDeliveries >= GatewayDelivery.SUSPECT_LOSSES;
     }

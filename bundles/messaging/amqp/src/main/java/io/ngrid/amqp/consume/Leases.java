@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** What one consumer holds. It renews the leases until they are settled. Use it only on the connection's loop. */
+/** Tracks the leases of one consumer, and renews them until they are settled. Use it only on the connection's loop. */
 final class Leases implements PrefetchWindow.Held {
     private static final int RENEWALS_PER_LEASE = 3;
     /** A longer lease would keep the messages of a dead node's clients for more than 15 s. */
@@ -315,7 +315,10 @@ final class Leases implements PrefetchWindow.Held {
                         client.loop());
     }
 
-    /** Its return must not take the later messages of its group along: if their leases have ended too, the cluster says so. */
+    /**
+     * Removes an ended lease from its group, so that its release does not make the group's later leases stale. The renewal reports
+     * those separately if they have ended too.
+     */
     private void ended(Lease lease) {
         lease.ended = true;
         lease.stale = true;

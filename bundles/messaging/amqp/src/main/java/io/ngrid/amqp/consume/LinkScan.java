@@ -26,7 +26,7 @@ final class LinkScan {
         LabelledScan existing = scan;
         if (existing == null || !current.equals(node) || !feed.codec().equals(codec)) {
             codec = feed.codec();
-            // A subscription discards what its selector does not match, so it must see that too.
+            // A subscription discards the elements that its selector does not match, so its scan includes them.
             existing = current.scan(
                     feed.queue(current),
                     (feed.discardsUnmatched() || feed.isBrowsing() ? Selector.ALL : feed.selector()).labels());

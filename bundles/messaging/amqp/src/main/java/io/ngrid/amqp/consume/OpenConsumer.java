@@ -31,7 +31,7 @@ import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 import org.jspecify.annotations.Nullable;
 
-/** An open consumer or browser. It passes the events of its link to its parts. Use it only on the connection's loop. */
+/** An open consumer or browser. It passes the link's events to the dispatcher and the outcome handler. Use it only on the connection's loop. */
 final class OpenConsumer {
     private final Client client;
     private final Transactions transactions;
@@ -141,7 +141,7 @@ final class OpenConsumer {
                 && lease.withClient
                 && lease.rolledBackIn != null
                 && lease.rolledBackIn.equals(transactionId(delivery))) {
-            // The client has not decided anew, so the rollback takes effect once it settles.
+            // The client has not decided again, so the rollback takes effect once it settles.
             if (delivery.isRemotelySettled()) {
                 lease.withClient = false;
                 var unused = outcomes.rollBack(lease, Work.Cause.FAILURE);
@@ -199,7 +199,7 @@ final class OpenConsumer {
                             feed, leases, outcomes, lease, outcome, confirm, () -> retain(delivery, lease)),
                     null);
         }
-        if (isSkipped) { // it says nothing about how the application acknowledges
+        if (isSkipped) { // a skipped message does not show how the application acknowledges
             dispatcher.wake();
         } else {
             dispatcher.onDecision(transaction != null);

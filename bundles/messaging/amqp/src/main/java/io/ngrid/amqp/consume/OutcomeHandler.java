@@ -23,7 +23,7 @@ import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what a consumer's client decides about its messages. Use it only on the connection's loop. */
+/** Converts the outcomes that a consumer's client reports into settlements. Use it only on the connection's loop. */
 final class OutcomeHandler {
     /** The default outcome, unless the client asks for another. It loses nothing, and cannot repeat forever. */
     static final Modified FAILED = new Modified(true, false);
@@ -47,7 +47,7 @@ final class OutcomeHandler {
     private final RefusedElements refused;
     private final Runnable onResume;
 
-    /** Rolled back or recovered, and not returned to the queue yet. */
+    /** The messages that were rolled back or recovered, and have not returned to the queue yet. */
     private final List<Return> rolledBack = new ArrayList<>();
 
     /** The returns that wait until the client has decided on the later messages of their groups. */
@@ -84,7 +84,7 @@ final class OutcomeHandler {
             if (lease.expiryMillis != 0 && lease.expiryMillis - CLOCK_TOLERANCE_MILLIS <= System.currentTimeMillis()) {
                 return settler.expire(lease);
             }
-            if (!feed.topic().isEmpty()) { // where it would usually wait for another consumer forever
+            if (!feed.topic().isEmpty()) { // in a subscription, it would usually wait for another consumer forever
                 return settler.reject(lease, "its AMQP client reported it as undeliverable");
             }
             refused.add(lease.delivery.sequence());
@@ -94,13 +94,13 @@ final class OutcomeHandler {
                 : settler.release(lease);
     }
 
-    /** Returns a message that the application has had, although it is not at fault. */
+    /** Returns a message that the application has seen, without counting an attempt. */
     void interrupt(Lease lease) {
         var unused = settler.interrupt(lease, Duration.ZERO, "its transaction was interrupted");
     }
 
     /**
-     * Returns the message of a listener of Qpid JMS that has thrown. A release can have other causes, so the first one is free. A return
+     * Returns the message of a listener of Qpid JMS that has thrown. A release can have other causes, so the first one counts no attempt. A return
      * ends the leases of the group's later messages, so it waits for those that the listener is going to handle anyway.
      */
     void listenerFailed(Lease lease) {
@@ -112,7 +112,7 @@ final class OutcomeHandler {
         });
     }
 
-    /** Call this after each decision. */
+    /** Runs the deferred returns whose groups have no later undecided message. Call it after each decision. */
     void returnDeferred() {
         List<Lease> due = deferred.keySet().stream()
                 .filter(lease -> !leases.hasUndecidedFollower(lease))
@@ -194,10 +194,10 @@ final class OutcomeHandler {
     }
 
     /**
-     * Returns what the client has not decided on. A client that ends its link has reported the messages that its
+     * Returns to the queue the messages that the client has not decided on. A client that ends its link has reported the messages that its
      * application has seen, so the others are not marked as redelivered.
      *
-     * @param reportsTaking whether the client says when its application takes a message
+     * @param reportsTaking whether the client reports when its application takes a message
      * @return a future that completes when the rolled-back messages have returned too
      */
     CompletableFuture<?> close(End how, boolean reportsTaking) {

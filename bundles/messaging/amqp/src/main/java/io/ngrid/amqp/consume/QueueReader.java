@@ -19,7 +19,7 @@ interface QueueReader {
         return CompletableFuture.completedFuture(true);
     }
 
-    /** Waits until {@link #follow} may find a message. It can run beside another call, and be cancelled. */
+    /** Waits until {@link #follow} may find a message. It can run in parallel with another call, and be cancelled. */
     default CompletableFuture<?> awaitFollower(List<DeliveryId> held) {
         return new CompletableFuture<>();
     }

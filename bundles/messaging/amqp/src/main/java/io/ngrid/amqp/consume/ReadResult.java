@@ -16,12 +16,12 @@ record ReadResult(List<Item> items, boolean exhausted) {
     /** The result of a read that was stopped, or that has only passed over elements. */
     static final ReadResult AGAIN = new ReadResult(List.of(), false);
 
-    /** What is to be done with an element. */
+    /** The action that the dispatcher takes for an element. */
     enum Fate {
         SEND,
-        /** It is for another consumer. */
+        /** The element returns to the queue for another consumer. */
         RELEASE,
-        /** It has entered a subscription although it does not match. */
+        /** The element is removed, because it has entered a subscription whose selector it does not match. */
         DISCARD,
         EXPIRE
     }

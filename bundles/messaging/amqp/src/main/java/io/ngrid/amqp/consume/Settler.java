@@ -42,11 +42,12 @@ final class Settler {
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final Logger LOG = LoggerFactory.getLogger(Settler.class);
 
-    /** What has become of a decision. */
+    /** The result of a decision in the cluster. */
     enum Result {
         APPLIED,
-        /** The lease had ended before. */
+        /** The decision had no effect, because the lease was no longer valid. */
         STALE,
+        /** The cluster has not confirmed the decision, but may have applied it. */
         UNKNOWN
     }
 
@@ -70,6 +71,7 @@ final class Settler {
         @Nullable
         Result result;
 
+        /** Whether a failed attempt may have been applied, and so may be the reason why the lease has ended. */
         boolean uncertain;
 
         Decision(Lease lease, Settlement settlement, boolean urgent) {
@@ -78,7 +80,7 @@ final class Settler {
             this.settlement = settlement;
         }
 
-        /** Records the end of a call. After a failure, there is no result yet. */
+        /** Records the result of one attempt. A failed attempt leaves the decision open. */
         void ended(Settlement.Result call) {
             if (call.failure() != null) {
                 uncertain |= !(call.failure() instanceof NotExecutedException);
@@ -118,8 +120,8 @@ final class Settler {
         var unused = lease.stale
                 ? discardStale(lease)
                 : add(lease, new Settlement(lease.delivery, Kind.ACK, Duration.ZERO, ""), false);
-        // A temporary queue ends with its connection, so nothing needs to wait for this, and it can join the queue's
-        // deletion.
+        // A temporary queue ends with its connection, so all() need not wait for this acknowledgement.
+        // It can then share the write that deletes the queue.
         if (!lease.stale
                 && lease.group == null
                 && Names.isTemporary(feed.name())
@@ -128,7 +130,7 @@ final class Settler {
         }
     }
 
-    /** Makes an element a dead letter. One that is a dead letter already stays, for other consumers. */
+    /** Makes an element a dead letter. An element of a dead-letter queue stays there, and this link does not get it again. */
     CompletableFuture<Result> reject(Lease lease, String reason) {
         if (lease.stale) {
             return discardStale(lease);
@@ -139,7 +141,7 @@ final class Settler {
         return add(lease, Kind.REJECT, Duration.ZERO, reason);
     }
 
-    /** Returns an element and counts its attempt. */
+    /** Returns an element to its queue, and counts its attempt. */
     CompletableFuture<Result> fail(Lease lease, Duration delay, String reason) {
         return giveBack(lease, Kind.FAIL, delay, reason);
     }
@@ -218,7 +220,8 @@ final class Settler {
         latest = decision.future;
         if (state == State.IDLE) {
             state = State.SETTLING;
-            client.loop().execute(this::next); // after the other dispositions of the same read
+            // The batch starts later, so that it includes all dispositions that have arrived together.
+            client.loop().execute(this::next);
         }
         return decision.future;
     }
@@ -255,7 +258,7 @@ final class Settler {
                         client.loop());
     }
 
-    /** Returns one of the failures, if any. */
+    /** Records the result of each decision, and returns the first failure, if any. */
     private static @Nullable Throwable record(List<Decision> decisions, List<Settlement.Result> results) {
         Throwable failure = null;
         for (int i = 0; i < decisions.size(); i++) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What one link or connection has acquired, and the steps that are acquiring more. Thread-safe. No method blocks. */
+/** Tracks the resources of one link or connection, such as claims, and the steps that are acquiring more. Thread-safe. No method blocks. */
 final class AcquiredResources {
     private final Grid grid;
 
@@ -42,7 +42,7 @@ final class AcquiredResources {
         steps.remove(step);
     }
 
-    /** Adds a cleanup. It runs at once if the step that has acquired something was overtaken by the release. */
+    /** Adds the cleanup of a resource. It runs immediately after a {@link #release}, because a step can finish later than that. */
     void add(Function<End, CompletableFuture<?>> cleanup) {
         synchronized (this) {
             if (!released) {

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
-/** What one client's user may do with durable subscriptions. Each check throws a {@link Refusal}. Thread-safe. No method blocks. */
+/**
+ * Checks the permissions of one client's user for durable subscriptions. A failed check throws a {@link Refusal}. Thread-safe.
+ * No method blocks.
+ */
 final class SubscriptionRules {
     private final Client client;
     private final String user;
@@ -24,7 +27,7 @@ final class SubscriptionRules {
         this.user = name.length() <= Provenance.MAX_USER ? name : Digests.shorten(name, Provenance.MAX_USER, name);
     }
 
-    /** That of a subscription that this client creates. */
+    /** Returns the provenance to store with a subscription that this client creates. */
     Provenance provenance(SubscriptionId id, boolean shared) {
         String clientId = id.name().isEmpty() ? "" : Objects.requireNonNullElse(id.clientId(), "");
         return new Provenance(
@@ -40,7 +43,10 @@ final class SubscriptionRules {
                 : text.substring(0, text.offsetByCodePoints(0, Provenance.MAX_USER / 2 - 2)) + "...";
     }
 
-    /** @param shared whether the client asks for a shared subscription, which does not make an unshared one shared */
+    /**
+     * Checks that the user may consume from an existing subscription. The permission for the topic suffices for another user's
+     * subscription only if it was created as shared, and the client also requests it as {@code shared}.
+     */
     void checkUse(SubscriptionId id, Subscription subscription, boolean shared) {
         if (id.declaredQueue(subscription.topic()).equals(Optional.of(subscription.name()))) {
             client.rights().check(Permission.CONSUME, Addresses.toAddress(subscription.name()));
@@ -53,6 +59,7 @@ final class SubscriptionRules {
         check(subscription, false);
     }
 
+    /** With {@code strict.access}, a subscription of another creator also requires the permission for its own name. */
     private void check(Subscription subscription, boolean topicSuffices) {
         client.rights().check(Permission.CONSUME, Addresses.toAddress(subscription.topic()));
         Provenance provenance = subscription.provenance();
@@ -64,6 +71,7 @@ final class SubscriptionRules {
         }
     }
 
+    /** With {@code strict.access}, a client must not recreate a subscription that an operator has deleted. */
     void checkRecreation(SubscriptionId id, String queue, String topic, String codec, Selector selector) {
         // Within double quotes, Karaf's shell still interprets these three characters.
         String text = Selectors.text(selector).replaceAll("[\\\\\"$]", "\\\\$0");

@@ -58,7 +58,7 @@ final class SendPipeline {
     /** Whether an anonymous link has stopped counting the messages against its credit since the last commit. */
     private boolean stalled;
 
-    /** Stays set while the pipeline commits only in the turns that the leader gives it. */
+    /** The reason why the pipeline waits. It stays set while the pipeline commits only in turns that the leader grants. */
     private Step.@Nullable Blocked blocked;
 
     SendPipeline(Client client, Grid grid, Runnable onEmpty) {
@@ -80,7 +80,7 @@ final class SendPipeline {
         rejectExcess();
     }
 
-    /** Rejects the newest messages while too many wait.  */
+    /** Rejects the newest messages while the waiting messages exceed their limit. */
     private void rejectExcess() {
         while (blocked != null && sends.size() > inFlight) {
             Send newest = sends.getLast();
@@ -179,7 +179,7 @@ final class SendPipeline {
         return new Step.Content(parts, marks, batch.stream().anyMatch(send -> send.refusal != null));
     }
 
-    /** Prefers the destination's own reason, such as its deletion. */
+    /** Replaces the refusal of a single message with a more specific one, such as the deletion of its destination. */
     private static CompletableFuture<Step.Outcome> explained(Step.Outcome outcome, List<Send> batch) {
         if (outcome instanceof Step.Refused && batch.size() == 1) {
             return batch.get(0)
@@ -255,7 +255,7 @@ final class SendPipeline {
         }
     }
 
-    /** Such messages would fill a batch before a wait ends, and their bytes cost more than their commit. */
+    /** Waiting for more large messages gains nothing: they fill a batch quickly, and their bytes cost more than their commit. */
     private static boolean isLarge(Send send) {
         return send.message.size() > MAX_BATCH_BYTES / Linger.ENOUGH;
     }

@@ -22,7 +22,6 @@ final class LinkFactory {
     private final Transactions transactions;
     private final Producers producers;
 
-    /** Creates the links of a connection. */
     LinkFactory(Client client, Grid grid, Destinations destinations, TransactionIds ids) {
         this.client = client;
         this.grid = grid;

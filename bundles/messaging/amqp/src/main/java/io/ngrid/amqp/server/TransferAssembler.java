@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles the transfers of a link into messages, within the size limit and the budget. */
 final class TransferAssembler {
-    /** Counted for each transfer, so that tiny ones cannot use more memory than the budget sees. */
+    /** The budget counts this overhead for each transfer, so that many tiny transfers cannot exceed it. */
     private static final int CHUNK_OVERHEAD = 32;
 
     private final int maxSize;
@@ -26,7 +26,7 @@ final class TransferAssembler {
     }
 
     /**
-     * Takes what has arrived of a delivery, and returns the message once it is complete.
+     * Reads the available bytes of a delivery, and returns the message once it is complete.
      *
      * @param discard whether the rest of a message that is too large is discarded before it is refused
      * @throws Refusal if the message is too large

@@ -22,7 +22,7 @@ public final class UncommittedMessages {
     /** Bounds the number of waiting messages, whose objects stay in memory. */
     private static final int WEIGHT_PER_MESSAGE = 2 << 10;
 
-    /** Less is not worth a file descriptor. */
+    /** A smaller amount stays in memory, because it does not justify a file descriptor. */
     private static final int MIN_SPILL_BYTES = 64 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(UncommittedMessages.class);
@@ -37,7 +37,7 @@ public final class UncommittedMessages {
     private long weight;
     private long fileBytes;
 
-    /** What the messages wait for; null if they do not. */
+    /** The destination for which the messages wait, or null if they do not wait. */
     private @Nullable String destination;
 
     /** The file that takes further messages. It counts one message more than it has, so that it stays open. */
@@ -140,7 +140,7 @@ public final class UncommittedMessages {
         }
     }
 
-    /** While their file is being written, or cannot be, messages count against their connection, which slows it down. */
+    /** Messages count against their connection's budget while their file is being written or has failed. This slows the sender. */
     private void count() {
         boolean waits = destination != null;
         hold.set(

@@ -12,7 +12,7 @@ import org.apache.qpid.jms.provider.amqp.AmqpConsumer;
 import org.apache.qpid.jms.provider.amqp.message.AmqpJmsMessageFacade;
 import org.apache.qpid.proton.amqp.messaging.Section;
 
-/** What Qpid JMS does not offer publicly. This jar contains that library, so its version is known. */
+/** Encodes and decodes messages through private members of Qpid JMS. This jar contains that library, so its version is known. */
 final class QpidMessageAccess {
     private QpidMessageAccess() {}
 

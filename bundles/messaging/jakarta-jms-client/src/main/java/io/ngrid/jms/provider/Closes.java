@@ -45,8 +45,9 @@ public final class Closes {
      *
      * @param covers whether it affects the current thread's call for a session, or for none
      * @param isStop whether its sessions stay open
-     * @param consumers those that must deliver no further message
-     * @param timedOut whether one of its calls has timed out, after which only listeners wait again
+     * @param consumers the consumers that must deliver no further message
+     * @param timedOut whether one of its calls has timed out, after which only listeners wait again. Unlike
+     *     {@code timedOutNanos}, it also applies to the other threads of the close
      */
     private record Close(
             Predicate<@Nullable JmsSessionId> covers,

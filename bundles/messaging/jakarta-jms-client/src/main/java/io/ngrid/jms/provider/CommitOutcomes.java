@@ -16,9 +16,9 @@ import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what has become of a commit that has failed without an answer from the server. Thread-safe. */
+/** Determines the outcome of a commit that has failed without an answer from the server. Thread-safe. */
 final class CommitOutcomes {
-    /** The cluster vouches for five minutes. */
+    /** The timeout for this query. It must stay below five minutes, for which the cluster's answer about a mark is reliable [Q46]. */
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final Duration RETRY = Duration.ofMillis(250);
@@ -35,7 +35,7 @@ final class CommitOutcomes {
         this.lifetime = lifetime;
     }
 
-    /** Blocks for the cluster. Returns null if the transaction was committed, and otherwise what the application must be told. */
+    /** Waits for the cluster's answer. Returns null if the transaction was committed, and otherwise the application's exception. */
     @Nullable
     ProviderException resolve(JmsTransactionInfo transaction, ProviderException failure, Limit ofCommit) {
         if (failure instanceof Limit.Reached) {

@@ -36,7 +36,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
     final ConsumerBuffer buffer;
     volatile @Nullable Skip skip;
 
-    /** Why its body is {@link Skip#UNREADABLE}. */
+    /** The reason why the message's body is {@link Skip#UNREADABLE}. */
     volatile String refusal = "";
 
     private volatile boolean withdrawn;
@@ -51,7 +51,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
         setConsumerInfo(original.getConsumerInfo());
     }
 
-    /** Makes a consumer ask for the count, which it does only if it has a limit. */
+    /** Gives a consumer a redelivery limit, because it calls {@link #getRedeliveryCount} only if it has one. */
     static void enableSkipping(JmsConsumerInfo consumer) {
         if (consumer.getRedeliveryPolicy().getMaxRedeliveries(consumer.getDestination()) < 0) {
             JmsDefaultRedeliveryPolicy policy = new JmsDefaultRedeliveryPolicy();
@@ -60,7 +60,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
         }
     }
 
-    /** Notes that the server asks to skip it, as after an operator has moved it. This has no effect once the application has it. */
+    /** Notes that the server has revoked the message, as after an operator has moved it. This has no effect after its delivery. */
     void revoke() {
         revoked = true;
     }
@@ -69,7 +69,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
         withdrawn = true;
     }
 
-    /** Whether the server has it back, or is going to take it back. */
+    /** Whether the message has returned to the server, or is about to return. */
     boolean isWithdrawn() {
         return withdrawn || buffer.isLost();
     }

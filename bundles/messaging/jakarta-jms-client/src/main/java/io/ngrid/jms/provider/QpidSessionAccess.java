@@ -21,7 +21,7 @@ import org.apache.qpid.jms.provider.amqp.AmqpFixedProducer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The private members of Qpid JMS that this layer needs. Every artifact contains its own copy of that library, and this class
+ * Accesses the private state of the sessions and links of Qpid JMS. Every artifact contains its own copy of that library, and this class
  * fails at its first use if an update has renamed one of them.
  */
 final class QpidSessionAccess {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Recovery {
     static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
 
-    /** What this attempt has restored, or has found refused. */
+    /** The resources that this attempt has restored, or that the server has refused. */
     final Set<JmsResourceId> handled = new HashSet<>();
 
     private final Provider server;
@@ -91,7 +91,7 @@ final class Recovery {
         handled.add(resource.getId());
         if (failure != null && isLink && isPermanent(failure)) {
             Resources.lose(resource.getId(), failure);
-            // This closes it on another thread. Here, that would wait for a listener that waits for this recovery.
+            // Another thread closes the link, because a close waits for a listener that may wait for this recovery.
             onRefusal.accept(resource, failure);
             failure = null;
         }
