@@ -16,8 +16,6 @@
   <description>An AMQP 1.0 server for queues and topics</description>
 
   <properties>
-    <!-- The Karaf tests wait for this module, and its longest tests wait for timeouts. -->
-    <forkCount>4</forkCount>
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
@@ -189,7 +187,7 @@
 
   <profiles>
     <profile>
-      <!-- The slow tests need the processors. -->
+      <!-- Many slow tests wait for timeouts, so several run in parallel. -->
       <id>ci</id>
       <properties>
         <forkCount>3</forkCount>
