@@ -75,7 +75,8 @@ export const label = (constant) => capitalized(constant.toLowerCase().replaceAll
 export const sentence = (text) => capitalized(text) + (/[.?!]$/.test(text) ? "" : ".");
 
 /**
- * The sentence of a result about the elements that consumers already hold, with a leading space; empty if it has none.
- * @param {string} result
+ * A warning about the elements that consumers already hold, with a leading space; empty if there are none.
+ * @param {number} [held]
  */
-export const heldRemark = (result) => (result.includes("; ") ? ` ${sentence(result.split("; ")[1])}` : "");
+export const heldRemark = (held) =>
+  held ? ` Consumers already hold ${plural(held, "element")}, which they may still handle.` : "";

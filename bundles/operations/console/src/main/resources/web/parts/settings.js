@@ -130,9 +130,9 @@ export function deleteButton(context, kind, contents) {
       danger: true,
       async run() {
         // If the user was told that it is empty, it is deleted only if it still is.
-        const { result } = await post(`${kind}/delete`, { [kind]: name, force: String(contents !== "") });
+        const { held } = await post(`${kind}/delete`, { [kind]: name, force: String(contents !== "") });
         go(link(`${kind}s`));
-        return `Deleted ${kind} ${shown}.${heldRemark(result)}`;
+        return `Deleted ${kind} ${shown}.${heldRemark(held)}`;
       },
     });
   return context.may(`${kind}/delete`) && button("Delete", remove, { kind: "danger", label: `Delete ${kind}` });

@@ -65,7 +65,7 @@ export function elementActions(context, elements, done) {
       const [sequence] = remaining;
       try {
         const answer = await post(`element/${operation}`, { queue, sequence, target });
-        heldCount += heldRemark(answer.result) ? 1 : 0;
+        heldCount += answer.held ?? 0;
       } catch (failure) {
         const { code, message, uncertain } = asApiError(failure);
         const progress = `Stopped at element ${sequence}, after ${sequences.length - remaining.length} of ${sequences.length}. `;
@@ -74,9 +74,7 @@ export function elementActions(context, elements, done) {
       remaining.shift();
       done(sequence);
     }
-    return heldCount > 0
-      ? `${result} Consumers already hold ${plural(heldCount, "element")}, which they may still handle.`
-      : result;
+    return result + heldRemark(heldCount);
   }
 
   const retry = () =>

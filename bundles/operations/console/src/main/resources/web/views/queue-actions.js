@@ -52,7 +52,7 @@ function pause(context) {
     confirm: "Pause",
     run: () =>
       post("queue/pause", { queue: context.name }).then(
-        ({ result }) => `Paused ${displayName(context.name)}.${heldRemark(result)}`,
+        ({ held }) => `Paused ${displayName(context.name)}.${heldRemark(held)}`,
       ),
   });
 }
@@ -75,7 +75,7 @@ function purge(context, size) {
     danger: true,
     run: () =>
       post("queue/purge", { queue: context.name }).then(
-        ({ result }) => `Purged ${displayName(context.name)}.${heldRemark(result)}`,
+        ({ held }) => `Purged ${displayName(context.name)}.${heldRemark(held)}`,
       ),
   });
 }

@@ -17,6 +17,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.FakeTlsGateway;
+import io.ngrid.testkit.Timeouts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -611,6 +612,22 @@ class ApiTest {
                 .isEqualTo("403 forbidden");
         assertThat(texts("queue=bodies")).isEmpty();
         assertThat(result("queue/offer", largest)).isEqualTo("offered");
+    }
+
+    @Test
+    void changesCountTheElementsThatConsumersHold() throws InterruptedException {
+        result("queue/create", "queue=leased");
+        assertThat(console.post("queue/purge", "queue=leased").ok()).hasToString("{\"result\":\"purged\"}");
+        result("queue/offer", "queue=leased&text=a");
+        assertThat(console.node.queue("leased", Codecs.string()).receive(1, Timeouts.HANG, Duration.ofHours(1)))
+                .hasSize(1);
+
+        JsonNode paused = console.post("queue/pause", "queue=leased").ok();
+
+        assertThat(paused.get("held").asLong()).isEqualTo(1);
+        assertThat(paused.get("result").asText())
+                .isEqualTo("paused; consumers already hold 1 element, which they may still handle");
+        result("queue/delete", "queue=leased&force=true");
     }
 
     private String result(String route, String form) {

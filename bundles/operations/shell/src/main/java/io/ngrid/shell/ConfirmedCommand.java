@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.view.NodeStatus;
 import org.apache.karaf.shell.api.action.Option;
@@ -26,9 +27,9 @@ abstract class ConfirmedCommand extends NodeCommand {
     }
 
     /** Prints a remark about a result, unless it is empty. */
-    static void remark(Output out, String text) {
-        if (!text.isEmpty()) {
-            out.note(text);
+    static void noteHeld(Output out, ChangeResult result) {
+        if (result.held() > 0) {
+            out.note(result.heldRemark());
         }
     }
 

@@ -21,7 +21,7 @@ public final class ElementDeleteCommand extends ConfirmedCommand {
         String state = Formats.word(queues().element(queue, sequence).state());
         confirm(
                 "Delete the " + state + " element " + sequence + " of queue " + queue,
-                () -> remark(out, queues().deleteElement(queue, sequence).replaceFirst("^deleted(; )?", "")),
+                () -> noteHeld(out, queues().deleteElement(queue, sequence)),
                 out);
     }
 }

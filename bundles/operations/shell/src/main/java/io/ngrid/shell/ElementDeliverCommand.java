@@ -11,6 +11,6 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class ElementDeliverCommand extends ElementCommand {
     @Override
     void run(Output out) {
-        out.print(queues().deliverElement(queue, sequence));
+        out.print(queues().deliverElement(queue, sequence).text());
     }
 }

@@ -18,6 +18,6 @@ public final class ElementMoveCommand extends ElementCommand {
 
     @Override
     void run(Output out) {
-        out.print(queues().moveElement(queue, sequence, target));
+        out.print(queues().moveElement(queue, sequence, target).text());
     }
 }

@@ -11,6 +11,6 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class ElementRetryCommand extends ElementCommand {
     @Override
     void run(Output out) {
-        out.print(queues().retryElement(queue, sequence));
+        out.print(queues().retryElement(queue, sequence).text());
     }
 }

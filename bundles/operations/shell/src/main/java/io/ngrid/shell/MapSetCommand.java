@@ -18,6 +18,6 @@ public final class MapSetCommand extends MapSettingsCommand {
 
     @Override
     void run(Output out) {
-        out.print(options().applyTo(settings -> maps().set(map, settings)));
+        out.print(options().applyTo(settings -> maps().set(map, settings)).text());
     }
 }

@@ -22,7 +22,7 @@ public final class QueueDeleteCommand extends ConfirmedCommand {
         confirm(
                 "Delete queue " + queue + " with " + Units.count(elementCount(queue), "element")
                         + " and its dead letters on all nodes",
-                () -> remark(out, queues().delete(queue, true)),
+                () -> noteHeld(out, queues().delete(queue, true)),
                 out);
     }
 }

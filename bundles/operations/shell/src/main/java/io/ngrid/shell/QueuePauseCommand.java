@@ -12,6 +12,6 @@ public final class QueuePauseCommand extends QueueCommand {
 
     @Override
     void run(Output out) {
-        out.print(queues().pause(queue));
+        out.print(queues().pause(queue).text());
     }
 }

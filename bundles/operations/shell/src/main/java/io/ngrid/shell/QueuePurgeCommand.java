@@ -18,7 +18,7 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
     void run(Output out) {
         confirm(
                 "Drop the " + Units.count(elementCount(queue), "element") + " of queue " + queue + " on all nodes",
-                () -> remark(out, queues().purge(queue)),
+                () -> noteHeld(out, queues().purge(queue)),
                 out);
     }
 }

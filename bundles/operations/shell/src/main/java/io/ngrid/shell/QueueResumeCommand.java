@@ -15,6 +15,6 @@ public final class QueueResumeCommand extends NodeCommand {
 
     @Override
     void run(Output out) {
-        out.print(queues().resume(queue));
+        out.print(queues().resume(queue).text());
     }
 }

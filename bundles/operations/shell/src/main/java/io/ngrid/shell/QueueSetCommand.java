@@ -20,6 +20,6 @@ public final class QueueSetCommand extends QueueSettingsCommand {
 
     @Override
     void run(Output out) {
-        out.print(options().applyTo(settings -> queues().set(queue, settings)));
+        out.print(options().applyTo(settings -> queues().set(queue, settings)).text());
     }
 }

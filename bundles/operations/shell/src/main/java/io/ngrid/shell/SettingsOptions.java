@@ -2,6 +2,7 @@ package io.ngrid.shell;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.settings.SettingException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,7 +57,7 @@ final class SettingsOptions {
     }
 
     /** Passes the settings to an operation. An error about a key names the option that the user typed. */
-    String applyTo(Function<Map<String, String>, String> operation) {
+    <T> T applyTo(Function<Map<String, String>, T> operation) {
         try {
             return operation.apply(settings);
         } catch (SettingException e) {
@@ -65,7 +66,7 @@ final class SettingsOptions {
     }
 
     /** Scripts that create a queue or map repeatedly expect the same answer each time. */
-    static String creationResult(Output out, String result) {
-        return out.isTerminal() ? result : "created";
+    static String creationResult(Output out, ChangeResult result) {
+        return (out.isTerminal() ? result : ChangeResult.Simple.CREATED).text();
     }
 }

@@ -18,6 +18,6 @@ public final class TopicSetCommand extends TopicSettingsCommand {
 
     @Override
     void run(Output out) {
-        out.print(options().applyTo(settings -> topics().set(topic, settings)));
+        out.print(options().applyTo(settings -> topics().set(topic, settings)).text());
     }
 }

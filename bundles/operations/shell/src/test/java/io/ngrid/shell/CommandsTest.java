@@ -10,6 +10,8 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
@@ -61,7 +63,9 @@ class CommandsTest {
 
     /** The results of the service's methods by name. An exception is thrown. */
     private final Map<String, Object> results =
-            new HashMap<>(Map.of("gateways", List.of(), "purge", "", "delete", "", "deleteElement", "deleted"));
+            new HashMap<>(Map.of("gateways", List.of(), "purge", new ChangeResult.Purged(7, 0), "delete", new ChangeResult.Deleted(0), "deleteElement", new ChangeResult.Deleted(0),
+                    "retryElement", Simple.REQUEUED, "deliverElement", Simple.READY, "moveElement", new ChangeResult.Moved("other", 1, 0),
+                    "create", Simple.CREATED, "pause", new ChangeResult.Paused(0), "resume", Simple.RESUMED));
 
     private DeliverySettings settings = DeliverySettings.UNSET;
     private long size = 7;
@@ -520,7 +524,7 @@ class CommandsTest {
 
     @Test
     void setsAndShowsTheDeduplicationWindow() {
-        results.put("set", "changed");
+        results.put("set", Simple.CHANGED);
         run(new QueueSetCommand(), "queue", ORDERS, "dedupWindow", "2h");
         assertThat(calls).containsExactly(" set[orders, {dedup.window=2h}]");
         settings = settings.withDedupWindow(Duration.ofHours(2));
@@ -563,7 +567,7 @@ class CommandsTest {
 
     @Test
     void passesGivenOptionsAsKeysOnBehalfOfTheUser() {
-        results.put("set", "changed");
+        results.put("set", Simple.CHANGED);
         Subject alice = new Subject();
         alice.getPrincipals().addAll(List.of(new RolePrincipal("admin"), new UserPrincipal("alice")));
         Subject.doAs(alice, (PrivilegedAction<String>)
@@ -644,7 +648,7 @@ class CommandsTest {
 
     @Test
     void passesAnyKeyWithItsValue() {
-        results.put("set", "changed");
+        results.put("set", Simple.CHANGED);
         run(new MapSetCommand(), "map", "prices", "ttl", "1h", "pairs", List.of("a.b = c=d", "key.classes="));
         assertThat(calls).containsExactly(" set[prices, {ttl=1h, a.b=c=d, key.classes=}]");
         assertThatThrownBy(() -> run(new MapSetCommand(), "map", "prices", "ttl", "1h", "pairs", List.of("ttl=2h")))
@@ -671,7 +675,7 @@ class CommandsTest {
 
     @Test
     void topicSubscribeTakesTheLimitsOfAQueue() {
-        results.put("subscribe", "created");
+        results.put("subscribe", Simple.CREATED);
         run(new TopicSubscribeCommand(), "topic", ORDERS, "name", "audit", "capacity", "3", "dedupWindow", "1h");
         assertThat(calls.toString()).contains("capacity=3", "dedup.window=1h");
     }

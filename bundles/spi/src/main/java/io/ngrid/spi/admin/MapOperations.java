@@ -16,9 +16,9 @@ public interface MapOperations {
     /** The settings in effect, with defaults filled in, in the order of the manual. */
     Map<String, String> settings(String map);
     /** Creates a map, even if it was deleted. */
-    String create(String map, Map<String, String> settings);
+    ChangeResult create(String map, Map<String, String> settings);
     /** Changes the given settings and keeps the others. */
-    String set(String map, Map<String, String> settings);
+    ChangeResult set(String map, Map<String, String> settings);
     /** Deletes a map; without {@code force}, only if it is empty. */
     void delete(String map, boolean force);
     /** Removes all entries, and keeps the map and its settings. */

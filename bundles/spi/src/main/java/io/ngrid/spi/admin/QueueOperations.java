@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Operations on queues, which may be temporary. They reflect earlier changes made on any node.
  *
- * <p>Settings use the keys and value syntax of a queue's configuration file, without {@code name}; {@code none} clears an optional limit. Methods that change settings or single elements describe their result.
+ * <p>Settings use the keys and value syntax of a queue's configuration file, without {@code name}; {@code none} clears an optional limit.
  */
 public interface QueueOperations {
     /** The characters of content in a page. */
@@ -30,19 +30,19 @@ public interface QueueOperations {
     /** The settings as stored. */
     QueueSettings storedSettings(String queue);
     /** Creates a queue, even if it was deleted. */
-    String create(String queue, Map<String, String> settings);
+    ChangeResult create(String queue, Map<String, String> settings);
     /** Changes the given settings and keeps the others. */
-    String set(String queue, Map<String, String> settings);
-    /** Deletes a queue and its dead letters; without {@code force}, only if both are empty. Returns a remark as {@link #purge} does. */
-    String delete(String queue, boolean force);
-    /** Drops all elements. Returns a remark about those that consumers already hold, or an empty string. */
-    String purge(String queue);
+    ChangeResult set(String queue, Map<String, String> settings);
+    /** Deletes a queue and its dead letters; without {@code force}, only if both are empty. */
+    ChangeResult delete(String queue, boolean force);
+    /** Drops all elements. */
+    ChangeResult purge(String queue);
     /** Requeues up to {@code max} dead letters, and returns their number. */
     long redrive(String queue, long max);
     /** Pauses consumption on all nodes. */
-    String pause(String queue);
+    ChangeResult pause(String queue);
     /** Resumes consumption. */
-    String resume(String queue);
+    ChangeResult resume(String queue);
     /** Appends a text, and returns false if the queue is full. */
     boolean offer(String queue, String text);
     /**
@@ -71,13 +71,13 @@ public interface QueueOperations {
     /** Returns an element with its content. */
     ElementView element(String queue, long sequence);
     /** Deletes an element. */
-    String deleteElement(String queue, long sequence);
+    ChangeResult deleteElement(String queue, long sequence);
     /** Returns a dead letter to its queue. */
-    String retryElement(String queue, long sequence);
+    ChangeResult retryElement(String queue, long sequence);
     /** Ends the delay of an element. */
-    String deliverElement(String queue, long sequence);
+    ChangeResult deliverElement(String queue, long sequence);
     /** Moves an element to another queue. */
-    String moveElement(String queue, long sequence, String target);
+    ChangeResult moveElement(String queue, long sequence, String target);
 
     /**
      * As {@link #elements}, for a group.

@@ -152,10 +152,10 @@ class OperatorTextsTest extends LinksFixture {
 
         try (ManagementService service = new ManagementService((NodeView) cluster.node(1), List::of)) {
             QueueOperations queues = service.queues(OPERATOR);
-            assertThat(queues.pause(name)).startsWith("paused; consumers already hold 5 elements");
-            assertThat(queues.deleteElement(name, 7)).isEqualTo("deleted");
-            assertThat(queues.deleteElement(name, 1)).startsWith("deleted; consumers already hold 1 element");
-            assertThat(queues.moveElement(name, 2, target)).contains("; consumers already hold 1 element");
+            assertThat(queues.pause(name).text()).startsWith("paused; consumers already hold 5 elements");
+            assertThat(queues.deleteElement(name, 7).text()).isEqualTo("deleted");
+            assertThat(queues.deleteElement(name, 1).text()).startsWith("deleted; consumers already hold 1 element");
+            assertThat(queues.moveElement(name, 2, target).text()).contains("; consumers already hold 1 element");
 
             SearchOperations searches = service.searches(OPERATOR);
             String id = searches.start(new Query(name, Set.of(), "2", Set.of(SearchOperations.Field.CONTENT), ""))
@@ -164,7 +164,7 @@ class OperatorTextsTest extends LinksFixture {
             searches.apply(id, SearchOperations.Action.MOVE, target, 1);
             assertThat(SearchFormat.result(SearchOperations.Action.MOVE, searches.status(id, Timeouts.HANG)))
                     .contains("Consumers already hold 1 element");
-            assertThat(queues.purge(name)).startsWith("consumers already hold 2 elements");
+            assertThat(queues.purge(name).heldRemark()).startsWith("consumers already hold 2 elements");
         }
     }
 

@@ -84,7 +84,7 @@ final class QueueRoutes {
     }
 
     private static Object purge(Call call) {
-        return done("purged", call.queues().purge(call.queue()));
+        return result(call.queues().purge(call.queue()));
     }
 
     private static Object redrive(Call call) {
@@ -94,11 +94,6 @@ final class QueueRoutes {
     }
 
     private static Object delete(Call call) {
-        return done(
-                "deleted", call.queues().delete(call.queue(), call.parameters().flag("force")));
-    }
-
-    private static Object done(String verb, String remark) {
-        return result(remark.isEmpty() ? verb : verb + "; " + remark);
+        return result(call.queues().delete(call.queue(), call.parameters().flag("force")));
     }
 }

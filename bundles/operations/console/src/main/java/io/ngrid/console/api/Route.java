@@ -2,6 +2,7 @@ package io.ngrid.console.api;
 
 import io.ngrid.spi.admin.Operations;
 import io.ngrid.spi.admin.Role;
+import io.ngrid.spi.admin.ChangeResult;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -56,4 +57,11 @@ record Route(String method, String path, Kind kind, List<String> parameters, Fun
     static Object result(String description) {
         return Map.of("result", description);
     }
+
+    /** The response to a change, with the number of held elements if there are any. */
+    static Object result(ChangeResult change) {
+        return change.held() == 0 ? result(change.text()) : new HeldResult(change.text(), change.held());
+    }
+
+    private record HeldResult(String result, long held) {}
 }

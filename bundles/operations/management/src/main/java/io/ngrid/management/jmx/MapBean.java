@@ -129,7 +129,7 @@ final class MapBean extends DescribedMBean implements MapMXBean {
 
     @Override
     public String changeSettings(String settings) {
-        return operation(() -> maps().set(name, Arguments.settings(settings)));
+        return operation(() -> maps().set(name, Arguments.settings(settings)).text());
     }
 
     @Override

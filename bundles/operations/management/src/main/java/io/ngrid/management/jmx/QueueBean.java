@@ -300,17 +300,17 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     @Override
     public String changeSettings(String settings) {
-        return operation(() -> queues().set(name, Arguments.settings(settings)));
+        return operation(() -> queues().set(name, Arguments.settings(settings)).text());
     }
 
     @Override
     public String pause() {
-        return operation(() -> queues().pause(name));
+        return operation(() -> queues().pause(name).text());
     }
 
     @Override
     public String resume() {
-        return operation(() -> queues().resume(name));
+        return operation(() -> queues().resume(name).text());
     }
 
     @Override
@@ -351,22 +351,22 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     @Override
     public String retryElement(long sequence) {
-        return operation(() -> queues().retryElement(name, sequence));
+        return operation(() -> queues().retryElement(name, sequence).text());
     }
 
     @Override
     public String deliverElement(long sequence) {
-        return operation(() -> queues().deliverElement(name, sequence));
+        return operation(() -> queues().deliverElement(name, sequence).text());
     }
 
     @Override
     public String deleteElement(long sequence) {
-        return operation(() -> queues().deleteElement(name, sequence));
+        return operation(() -> queues().deleteElement(name, sequence).text());
     }
 
     @Override
     public String moveElement(long sequence, String targetQueue) {
-        return operation(() -> queues().moveElement(name, sequence, targetQueue));
+        return operation(() -> queues().moveElement(name, sequence, targetQueue).text());
     }
 
     @Override

@@ -80,7 +80,7 @@ final class TopicBean extends DescribedMBean implements TopicMXBean {
 
     @Override
     public String subscribe(String subscription, String settings) {
-        return operation(() -> topics().subscribe(name, subscription, Arguments.settings(settings)));
+        return operation(() -> topics().subscribe(name, subscription, Arguments.settings(settings)).text());
     }
 
     @Override
@@ -104,6 +104,6 @@ final class TopicBean extends DescribedMBean implements TopicMXBean {
 
     @Override
     public String changeSettings(String settings) {
-        return operation(() -> topics().set(name, Arguments.settings(settings)));
+        return operation(() -> topics().set(name, Arguments.settings(settings)).text());
     }
 }

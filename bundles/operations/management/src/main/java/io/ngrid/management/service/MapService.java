@@ -7,6 +7,8 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Versioned;
 import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ListBudget;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.QueueOperations;
@@ -45,23 +47,23 @@ final class MapService implements MapOperations {
     }
 
     @Override
-    public String create(String map, Map<String, String> settings) {
+    public ChangeResult create(String map, Map<String, String> settings) {
         return audit.run("map-create", map, () -> {
             MapSettings wanted = SettingsText.apply(MAP, settings, MAP.defaults(map));
             return lock.run(() -> {
                 if (catalog.maps().stream().anyMatch(each -> each.name().equals(map))) {
                     SettingsText.requireSame(MAP, settings(map), wanted, settings);
-                    return "exists already";
+                    return Simple.EXISTS;
                 }
                 view.managedNode().createMap(wanted);
                 view.statusNow(); // the next request may look for the map in this node's status
-                return "created";
+                return Simple.CREATED;
             });
-        });
+        }, ChangeResult::auditText);
     }
 
     @Override
-    public String set(String map, Map<String, String> settings) {
+    public ChangeResult set(String map, Map<String, String> settings) {
         return audit.run(
                         "map-set",
                         map,
@@ -73,7 +75,7 @@ final class MapService implements MapOperations {
                                     !next.equals(current), SettingsText.of(MAP, current), SettingsText.of(MAP, next));
                         }),
                         SettingsChange::detail)
-                .summary();
+                .result();
     }
 
     @Override

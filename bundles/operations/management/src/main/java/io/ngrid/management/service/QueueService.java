@@ -14,6 +14,8 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.NotFoundException;
@@ -24,6 +26,7 @@ import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The queue operations of one actor. */
@@ -58,25 +61,25 @@ final class QueueService implements QueueOperations {
     }
 
     @Override
-    public String create(String queue, Map<String, String> settings) {
-        return audit.run("queue-create", queue, () -> createUnaudited(queue, settings));
+    public ChangeResult create(String queue, Map<String, String> settings) {
+        return audited("queue-create", queue, () -> createUnaudited(queue, settings));
     }
 
-    String createUnaudited(String queue, Map<String, String> settings) {
+    ChangeResult createUnaudited(String queue, Map<String, String> settings) {
         QueueSettings wanted = SettingsText.apply(QUEUE, settings, QUEUE.defaults(Names.check("queue", queue)));
         return lock.run(() -> {
             if (catalog.queues().stream().anyMatch(each -> each.name().equals(queue))) {
                 SettingsText.requireSame(QUEUE, settings(queue), wanted, settings);
-                return "exists already";
+                return Simple.EXISTS;
             }
             view.managedNode().createQueue(wanted);
             catalog.publish();
-            return "created";
+            return Simple.CREATED;
         });
     }
 
     @Override
-    public String set(String queue, Map<String, String> settings) {
+    public ChangeResult set(String queue, Map<String, String> settings) {
         return audit.run(
                         "queue-set",
                         queue,
@@ -91,43 +94,33 @@ final class QueueService implements QueueOperations {
                                     SettingsText.of(QUEUE, next));
                         }),
                         SettingsChange::detail)
-                .summary();
+                .result();
     }
 
     @Override
-    public String delete(String queue, boolean force) {
-        return audit.run(
-                "queue-delete",
-                queue,
-                () -> {
-                    String name = catalog.queue(queue).name();
-                    String held = heldRemark(inFlight(name));
-                    view.managedNode().deleteQueue(name, force);
-                    catalog.publish();
-                    return held;
-                },
-                held -> withRemark("deleted", held));
+    public ChangeResult delete(String queue, boolean force) {
+        return audited("queue-delete", queue, () -> {
+            String name = catalog.queue(queue).name();
+            long held = inFlight(name);
+            view.managedNode().deleteQueue(name, force);
+            catalog.publish();
+            return new ChangeResult.Deleted(held);
+        });
     }
 
     @Override
-    public String purge(String queue) {
-        record Purged(long size, String held) {}
-        return audit.run(
-                        "queue-purge",
-                        queue,
-                        () -> {
-                            DistributedQueue<byte[]> handle = open(queue);
-                            long size = view.status().queue(queue).stream()
-                                    .mapToLong(each -> each.size()
-                                            + each.deliveries().inFlight()
-                                            + each.deliveries().delayed())
-                                    .sum();
-                            Purged purged = new Purged(size, heldRemark(inFlight(queue)));
-                            handle.clear();
-                            return purged;
-                        },
-                        purged -> withRemark("purged; it held " + Units.count(purged.size(), "element"), purged.held()))
-                .held();
+    public ChangeResult purge(String queue) {
+        return audited("queue-purge", queue, () -> {
+            DistributedQueue<byte[]> handle = open(queue);
+            long size = view.status().queue(queue).stream()
+                    .mapToLong(each -> each.size()
+                            + each.deliveries().inFlight()
+                            + each.deliveries().delayed())
+                    .sum();
+            long held = inFlight(queue);
+            handle.clear();
+            return new ChangeResult.Purged(size, held);
+        });
     }
 
     private long inFlight(String queue) {
@@ -137,22 +130,14 @@ final class QueueService implements QueueOperations {
                 .orElse(0L);
     }
 
-    /** No operation can take an element back from a consumer that has begun with it. */
-    private static String heldRemark(long count) {
-        return count == 0
-                ? ""
-                : "consumers already hold " + Units.count(count, "element") + ", which they may still handle";
-    }
-
-    private String heldRemark(String queue, QueueAdmin<byte[]> admin, long sequence) {
-        boolean isHeld = inFlight(queue) > 0
+    private boolean isHeld(String queue, QueueAdmin<byte[]> admin, long sequence) {
+        return inFlight(queue) > 0
                 && admin.list(ElementState.IN_FLIGHT, Math.max(0, sequence), 1).elements().stream()
                         .anyMatch(element -> element.sequence() == sequence);
-        return heldRemark(isHeld ? 1 : 0);
     }
 
-    private static String withRemark(String result, String remark) {
-        return remark.isEmpty() ? result : result + "; " + remark;
+    private ChangeResult audited(String action, String target, Supplier<ChangeResult> change) {
+        return audit.run(action, target, change, ChangeResult::auditText);
     }
 
     @Override
@@ -165,19 +150,19 @@ final class QueueService implements QueueOperations {
     }
 
     @Override
-    public String pause(String queue) {
-        return audit.run("queue-pause", queue, () -> {
+    public ChangeResult pause(String queue) {
+        return audited("queue-pause", queue, () -> {
             open(queue).admin().pause();
             catalog.publish();
-            return withRemark("paused", heldRemark(inFlight(queue)));
+            return new ChangeResult.Paused(inFlight(queue));
         });
     }
 
     @Override
-    public String resume(String queue) {
-        return audit.run("queue-resume", queue, () -> {
+    public ChangeResult resume(String queue) {
+        return audited("queue-resume", queue, () -> {
             open(queue).admin().resume();
-            return "resumed";
+            return Simple.RESUMED;
         });
     }
 
@@ -274,39 +259,39 @@ final class QueueService implements QueueOperations {
     }
 
     @Override
-    public String deleteElement(String queue, long sequence) {
-        return audit.run("element-delete", target(queue, sequence), () -> {
+    public ChangeResult deleteElement(String queue, long sequence) {
+        return audited("element-delete", target(queue, sequence), () -> {
             QueueAdmin<byte[]> admin = open(queue).admin();
-            String held = heldRemark(queue, admin, sequence);
+            long held = isHeld(queue, admin, sequence) ? 1 : 0;
             if (!admin.delete(sequence)) {
                 throw missing(queue, sequence);
             }
-            return withRemark("deleted", held);
+            return new ChangeResult.Deleted(held);
         });
     }
 
     @Override
-    public String retryElement(String queue, long sequence) {
-        return audit.run("element-retry", target(queue, sequence), () -> {
+    public ChangeResult retryElement(String queue, long sequence) {
+        return audited("element-retry", target(queue, sequence), () -> {
             open(queue).admin().retry(sequence);
-            return "requeued";
+            return Simple.REQUEUED;
         });
     }
 
     @Override
-    public String deliverElement(String queue, long sequence) {
-        return audit.run("element-deliver", target(queue, sequence), () -> {
+    public ChangeResult deliverElement(String queue, long sequence) {
+        return audited("element-deliver", target(queue, sequence), () -> {
             open(queue).admin().deliverNow(sequence);
-            return "ready";
+            return Simple.READY;
         });
     }
 
     @Override
-    public String moveElement(String queue, long sequence, String target) {
-        return audit.run("element-move", target(queue, sequence), () -> {
+    public ChangeResult moveElement(String queue, long sequence, String target) {
+        return audited("element-move", target(queue, sequence), () -> {
             QueueAdmin<byte[]> admin = open(queue).admin();
-            String held = heldRemark(queue, admin, sequence);
-            return withRemark("moved to " + target + " as sequence " + admin.move(sequence, target), held);
+            long held = isHeld(queue, admin, sequence) ? 1 : 0;
+            return new ChangeResult.Moved(target, admin.move(sequence, target), held);
         });
     }
 

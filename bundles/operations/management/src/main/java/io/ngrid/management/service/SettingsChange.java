@@ -1,16 +1,17 @@
 package io.ngrid.management.service;
 
+import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.ChangeResult;
 import java.util.Map;
 
 /** The result of changing the settings of a queue, topic or map. */
 record SettingsChange(boolean changed, Map<String, String> before, Map<String, String> after) {
-    /** For the caller. Scripts match this text. */
-    String summary() {
-        return changed ? "changed" : "nothing to change";
+    ChangeResult result() {
+        return changed ? Simple.CHANGED : Simple.UNCHANGED;
     }
 
     /** For the audit trail. */
     String detail() {
-        return (summary() + " " + SettingsText.differences(before, after)).strip();
+        return (result().summary() + " " + SettingsText.differences(before, after)).strip();
     }
 }

@@ -7,6 +7,8 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.Topics;
@@ -44,25 +46,25 @@ final class TopicService implements TopicOperations {
     }
 
     @Override
-    public String create(String topic, Map<String, String> settings) {
+    public ChangeResult create(String topic, Map<String, String> settings) {
         return audit.run("topic-create", topic, () -> {
             TopicSettings wanted = SettingsText.apply(TOPIC, settings, TOPIC.defaults(topic));
             return lock.run(() -> {
                 if (catalog.topics().stream().anyMatch(each -> each.name().equals(topic))) {
                     SettingsText.requireSame(TOPIC, settings(topic), wanted, settings);
-                    return "exists already";
+                    return Simple.EXISTS;
                 }
                 view.managedNode().createTopic(wanted);
                 catalog.publish();
-                return "created";
+                return Simple.CREATED;
             });
-        });
+        }, ChangeResult::auditText);
     }
 
     @Override
-    public String set(String topic, Map<String, String> settings) {
+    public ChangeResult set(String topic, Map<String, String> settings) {
         return audit.run("topic-set", topic, () -> lock.run(() -> change(topic, settings)), SettingsChange::detail)
-                .summary();
+                .result();
     }
 
     private SettingsChange change(String topic, Map<String, String> settings) {
@@ -95,7 +97,7 @@ final class TopicService implements TopicOperations {
     }
 
     @Override
-    public String subscribe(String topic, String name, Map<String, String> settings) {
+    public ChangeResult subscribe(String topic, String name, Map<String, String> settings) {
         return audit.run(
                 "topic-subscribe",
                 topic,
@@ -113,6 +115,6 @@ final class TopicService implements TopicOperations {
                     });
                     return new QueueService(view, audit).createUnaudited(Topics.queueName(topic, name), all);
                 },
-                result -> "subscription " + Topics.queueName(topic, name) + ": " + result);
+                result -> "subscription " + Topics.queueName(topic, name) + ": " + result.auditText());
     }
 }

@@ -107,7 +107,7 @@ class CreateTest {
                 .hasMessage(
                         "queue " + name + " exists already with other settings, and was not changed: " + key + " is '"
                                 + existing + "', not '" + requested + "'; to change it, an admin runs ngrid:queue-set");
-        assertThat(queues.create(name, Map.of(key, existing))).isEqualTo("exists already");
+        assertThat(queues.create(name, Map.of(key, existing)).text()).isEqualTo("exists already");
         assertThat(queues.storedSettings(name)).isEqualTo(before);
     }
 
@@ -123,7 +123,7 @@ class CreateTest {
                 .hasMessageContaining("value.classes is 'a.B$C, a.D', not 'a.B$C, a.D, a.E'; ttl is 'none', not '1s';");
         assertThatThrownBy(() -> maps.create("m", Map.of()))
                 .hasMessageContaining("value.codec is 'kryo', not 'string'");
-        assertThat(maps.create("m", Map.of("value.codec", "kryo", "value.classes", "a.B.C")))
+        assertThat(maps.create("m", Map.of("value.codec", "kryo", "value.classes", "a.B.C")).text())
                 .isEqualTo("exists already");
         assertThat(maps.settings("m")).isEqualTo(before);
     }
@@ -132,8 +132,8 @@ class CreateTest {
     void omittedSettingsAreNoDifference() {
         queues.create("omitted", Map.of("element.ttl", "60m", "order", "strict"));
 
-        assertThat(queues.create("omitted", Map.of())).isEqualTo("exists already");
-        assertThat(queues.create("omitted", Map.of("element.ttl", "1h"))).isEqualTo("exists already");
+        assertThat(queues.create("omitted", Map.of()).text()).isEqualTo("exists already");
+        assertThat(queues.create("omitted", Map.of("element.ttl", "1h")).text()).isEqualTo("exists already");
         assertThatThrownBy(() -> queues.create("omitted", Map.of("element.ttl", "none")))
                 .hasMessageContaining("element.ttl is '1h', not 'none'");
     }
@@ -154,7 +154,7 @@ class CreateTest {
                     QueueService service = new QueueService(view(calls.size() % 2), AUDIT);
                     calls.add(() -> {
                         try {
-                            assertThat(service.create(name, request)).isEqualTo("created");
+                            assertThat(service.create(name, request).text()).isEqualTo("created");
                             return request;
                         } catch (ConfigurationException e) {
                             return Map.of();

@@ -115,9 +115,9 @@ class ElementDiagnosisTest {
 
     @Test
     void theStatusShowsACreationOrDeletionWhenItReturns() {
-        assertThat(queues.create("brief", Map.of())).isEqualTo("created");
+        assertThat(queues.create("brief", Map.of()).text()).isEqualTo("created");
         assertThat(view.status().queue("brief")).isPresent();
-        assertThat(queues.create("brief", Map.of())).isEqualTo("exists already");
+        assertThat(queues.create("brief", Map.of()).text()).isEqualTo("exists already");
         queues.delete("brief", false);
         assertThat(view.status().queue("brief")).isEmpty();
     }

@@ -83,7 +83,7 @@ class ManagementServiceTest {
         assertThat(page.elements())
                 .extracting(ElementView::reason, element -> element.content().text())
                 .containsExactly(tuple("bad a", "{\"id\":\"a\"}"));
-        assertThat(queues.retryElement("orders", page.next())).isEqualTo("requeued");
+        assertThat(queues.retryElement("orders", page.next()).text()).isEqualTo("requeued");
         assertThat(orders.poll()).isEqualTo(new Order("b"));
         assertThat(queues.deadLetters("orders", 0, 10))
                 .extracting(DeadLetter::sequence)
@@ -93,9 +93,9 @@ class ManagementServiceTest {
 
     @Test
     void auditsEachChangeOnceAndWithoutItsData() {
-        assertThat(queues.create("q", Map.of())).isEqualTo("created");
-        assertThat(queues.create("q", Map.of())).isEqualTo("exists already");
-        assertThat(queues.set("q", Map.of("capacity", "1"))).isEqualTo("changed");
+        assertThat(queues.create("q", Map.of()).text()).isEqualTo("created");
+        assertThat(queues.create("q", Map.of()).text()).isEqualTo("exists already");
+        assertThat(queues.set("q", Map.of("capacity", "1")).text()).isEqualTo("changed");
         assertThat(queues.offer("q", "secret")).isTrue();
         queues.pause("q");
         assertThat(queues.poll("q")).isNull();

@@ -123,8 +123,8 @@ class TopicManagementTest {
     @Test
     void aSubscriptionHasTheCodecOfItsTopic() {
         topics.create("typed", Map.of("codec", "kryo", "classes", "com.acme.Order"));
-        assertThat(topics.subscribe("typed", "a", Map.of())).isEqualTo("created");
-        assertThat(topics.subscribe("typed", "a", Map.of())).isEqualTo("exists already");
+        assertThat(topics.subscribe("typed", "a", Map.of()).text()).isEqualTo("created");
+        assertThat(topics.subscribe("typed", "a", Map.of()).text()).isEqualTo("exists already");
         assertThat(queues.settings("typed.a"))
                 .containsEntry("codec", "kryo")
                 .containsEntry("classes", "com.acme.Order");

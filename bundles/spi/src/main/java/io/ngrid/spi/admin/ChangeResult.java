@@ -1,0 +1,97 @@
+package io.ngrid.spi.admin;
+
+import io.ngrid.spi.Units;
+
+/**
+ * The result of an operator's change to a queue, topic, map or element. The shell, JMX, HTTP and the audit trail take their text from here.
+ * Scripts match that text, so it must not change.
+ */
+public sealed interface ChangeResult {
+    /** Describes the change in a few words, such as {@code paused}. */
+    String summary();
+
+    /** The number of affected elements that consumers already hold. No operation can take an element back from a consumer. */
+    default long held() {
+        return 0;
+    }
+
+    /** Warns about the {@link #held} elements; empty if there are none. */
+    default String heldRemark() {
+        return held() == 0
+                ? ""
+                : "consumers already hold " + Units.count(held(), "element") + ", which they may still handle";
+    }
+
+    /** The text for the operator who made the change. */
+    default String text() {
+        return join(summary(), heldRemark());
+    }
+
+    /** The text for the audit trail. */
+    default String auditText() {
+        return text();
+    }
+
+    private static String join(String summary, String remark) {
+        return remark.isEmpty() ? summary : summary + "; " + remark;
+    }
+
+    /** The results that have no details. */
+    enum Simple implements ChangeResult {
+        CREATED("created"),
+        EXISTS("exists already"),
+        CHANGED("changed"),
+        UNCHANGED("nothing to change"),
+        RESUMED("resumed"),
+        REQUEUED("requeued"),
+        READY("ready");
+
+        private final String summary;
+
+        Simple(String summary) {
+            this.summary = summary;
+        }
+
+        @Override
+        public String summary() {
+            return summary;
+        }
+    }
+
+    /** A queue or an element was deleted. */
+    record Deleted(long held) implements ChangeResult {
+        @Override
+        public String summary() {
+            return "deleted";
+        }
+    }
+
+    /** A queue was paused. */
+    record Paused(long held) implements ChangeResult {
+        @Override
+        public String summary() {
+            return "paused";
+        }
+    }
+
+    /** A queue was emptied. Its {@code size} counts the ready, delayed and in-flight elements shortly before the purge. */
+    record Purged(long size, long held) implements ChangeResult {
+        @Override
+        public String summary() {
+            return "purged";
+        }
+
+        @Override
+        public String auditText() {
+            return join(summary() + "; it held " + Units.count(size, "element"), heldRemark());
+        }
+    }
+
+    /** An element was moved to the queue {@code target}, where it has a new {@code sequence}. */
+    record Moved(String target, long sequence, long held) implements ChangeResult {
+        @Override
+        public String summary() {
+            return "moved to " + target + " as sequence " + sequence;
+        }
+    }
+}
