@@ -238,8 +238,7 @@ class NodeHandle implements NGridNode, GatewayHost {
     }
 
     private void awaitAcknowledged() {
-        long index = ClusterCalls.read(parts.client, new Query.QueueSize(""), parts.timeoutNanos)
-                .index();
+        long index = ClusterCalls.readIndex(parts.client, parts.timeoutNanos);
         parts.engine.stateWatch().awaitApplied(parts.engine::state, index, parts.timeoutNanos);
     }
 

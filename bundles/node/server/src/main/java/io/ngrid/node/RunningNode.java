@@ -13,7 +13,6 @@ import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.ListenerHost;
-import io.ngrid.node.command.Query;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
@@ -78,7 +77,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
         long index = 0;
         if (last.leader() != null && last.state() != NodeState.DEGRADED) {
             CompletableFuture<GridClient.ReadResult> read =
-                    parts.client.read(new Query.QueueSize("any"), STATUS_TIMEOUT_NANOS);
+                    parts.client.readIndex(STATUS_TIMEOUT_NANOS);
             parts.client.awaited(read);
             GridClient.ReadResult result = getOrNull(read, end);
             index = result == null ? 0 : result.index(); // covers every write that any node has acknowledged

@@ -52,7 +52,7 @@ public final class AtomicSteps {
         SplitParts split = prepare(parts);
         int level = client.level();
         if (level == GridClient.UNKNOWN && needsKnownLevel(split.action(), parts.size())) {
-            ClusterCalls.read(client, LevelGate.ANY_READ, timeoutNanos);
+            ClusterCalls.readIndex(client, timeoutNanos);
             level = Math.max(FeatureLevel.FIRST, client.level());
         }
         checkLevel(split.action(), parts.size(), level);

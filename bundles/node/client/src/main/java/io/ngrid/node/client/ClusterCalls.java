@@ -330,6 +330,11 @@ public final class ClusterCalls {
         return call(client, query.bytes(), remaining -> client.read(query, remaining), nanos);
     }
 
+    /** The blocking form of {@link GridClient#readIndex}. */
+    public static long readIndex(GridClient client, long nanos) {
+        return call(client, 0, client::readIndex, nanos).index();
+    }
+
     public ReadResult read(Query query) {
         return read(query, timeoutNanos);
     }

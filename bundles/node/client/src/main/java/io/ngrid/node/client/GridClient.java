@@ -96,6 +96,15 @@ public interface GridClient {
     CompletableFuture<ReadResult> read(Query query, long timeoutNanos);
 
     /**
+     * Asks the leader how far this node must catch up. A state that has applied {@link ReadResult#index} contains every write that was acknowledged
+     * before this call. The response also makes the {@link #level} known. The result's answer has no meaning.
+     */
+    default CompletableFuture<ReadResult> readIndex(long timeoutNanos) {
+        // Every read reports the index, and leaders of all releases understand this one. No queue has an empty name.
+        return read(new Query.QueueSize(""), timeoutNanos);
+    }
+
+    /**
      * Whether the local state shows that proposing a creation would change nothing. False if this node cannot tell yet.
      *
      * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}

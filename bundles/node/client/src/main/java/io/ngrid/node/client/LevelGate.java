@@ -1,16 +1,12 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.node.command.Query;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** Holds back asynchronous operations, in order, from the first that needs the feature level until this node knows it. Thread-safe. */
 final class LevelGate {
-    /** Any read makes this node learn the level. */
-    static final Query ANY_READ = new Query.QueueSize("");
-
     private final GridClient client;
     private final long timeoutNanos;
     private final Drain drain;
@@ -38,7 +34,7 @@ final class LevelGate {
         if (open) {
             operation.send(null);
         } else if (first) {
-            var unused = client.read(ANY_READ, timeoutNanos)
+            var unused = client.readIndex(timeoutNanos)
                     .whenComplete((answer, error) -> drain.run(() -> release(error)));
         }
     }

@@ -104,7 +104,7 @@ public final class PublicationSelectors {
         if (awaitedChanges.get() >= wanted) {
             return;
         }
-        long index = ClusterCalls.read(client, LevelGate.ANY_READ, timeoutNanos).index();
+        long index = ClusterCalls.readIndex(client, timeoutNanos);
         try {
             client.stateWatch().awaitApplied(client::state, index, lagNanos);
         } catch (OverloadedException e) {

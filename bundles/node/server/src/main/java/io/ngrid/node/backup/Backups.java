@@ -8,7 +8,6 @@ import io.ngrid.api.Printable;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.backup.json.JsonLinesReader;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.command.Query;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.state.GridState;
@@ -150,8 +149,7 @@ public final class Backups {
     }
 
     private long readIndex() {
-        return get(client.read(
-                        new Query.QueueSize("any"), config.operationTimeout().toNanos()))
+        return get(client.readIndex(config.operationTimeout().toNanos()))
                 .index();
     }
 
