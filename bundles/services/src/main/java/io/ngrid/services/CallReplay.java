@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,20 +59,7 @@ final class CallReplay implements AutoCloseable {
 
     private boolean awaitUninterruptibly(CountDownLatch latch) {
         long deadline = System.nanoTime() + limitNanos;
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return Uninterruptibly.until(deadline, nanos -> latch.await(nanos, TimeUnit.NANOSECONDS));
     }
 
     @Override

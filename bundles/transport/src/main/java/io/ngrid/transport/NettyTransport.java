@@ -22,6 +22,7 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.transport.Refusal;
@@ -567,7 +568,7 @@ final class NettyTransport implements Transport {
         }
         run.lookup().close();
         run.workers().close();
-        if (manual == null && !Threads.join(run.thread(), CLOSE_SECONDS)) {
+        if (manual == null && !Uninterruptibly.join(run.thread(), CLOSE_SECONDS, TimeUnit.SECONDS)) {
             LOG.warn("thread {} has not ended within {} s", run.thread().getName(), CLOSE_SECONDS);
         }
     }

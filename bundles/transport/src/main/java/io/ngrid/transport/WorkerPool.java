@@ -1,5 +1,6 @@
 package io.ngrid.transport;
 
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -49,8 +50,9 @@ final class WorkerPool implements Executor {
     /** Shuts the pool down. A hung thread ends when it returns, or with the JVM. */
     void close() {
         executor.shutdownNow();
-        Threads.uninterruptibly(10, () -> executor.awaitTermination(100, TimeUnit.MILLISECONDS));
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        Uninterruptibly.until(deadline, nanos -> executor.awaitTermination(nanos, TimeUnit.NANOSECONDS));
         // the executor reports termination just before its threads end
-        threads.forEach(thread -> Threads.join(thread, 1));
+        threads.forEach(thread -> Uninterruptibly.join(thread, 1, TimeUnit.SECONDS));
     }
 }

@@ -3,6 +3,7 @@ package io.ngrid.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class MeshTest {
         List<Thread> closers =
                 endpoints.stream().map(endpoint -> new Thread(endpoint::close)).toList();
         closers.forEach(Thread::start);
-        closers.forEach(closer -> Threads.join(closer, 120));
+        closers.forEach(closer -> Uninterruptibly.join(closer, 120, TimeUnit.SECONDS));
     }
 
     private static ClientRequest numbered(int number) {

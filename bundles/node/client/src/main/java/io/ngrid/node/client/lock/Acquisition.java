@@ -12,6 +12,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -138,7 +139,7 @@ final class Acquisition {
         long nanos = runtime.timeoutNanos + GRACE_NANOS;
         boolean done = interruptible
                 ? Waits.done(sent, nanos)
-                : Waits.until(Waits.deadline(nanos), left -> Waits.done(sent, left));
+                : Uninterruptibly.until(Waits.deadline(nanos), left -> Waits.done(sent, left));
         if (!done) {
             throw new OperationTimeoutException(
                     "outcome unknown: this node's event loop did not complete the call in time");

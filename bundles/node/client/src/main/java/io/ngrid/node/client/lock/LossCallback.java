@@ -2,6 +2,7 @@ package io.ngrid.node.client.lock;
 
 import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -62,7 +63,7 @@ final class LossCallback {
     }
 
     void await(long deadline) {
-        Waits.until(deadline, nanos -> returned.await(nanos, TimeUnit.NANOSECONDS));
+        Uninterruptibly.until(deadline, nanos -> returned.await(nanos, TimeUnit.NANOSECONDS));
     }
 
     void cancel() {

@@ -8,6 +8,7 @@ import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -110,7 +111,7 @@ final class Releases {
         int unfinished = 0;
         while (!pending.isEmpty()) { // an acquisition may add a release as it ends
             for (CompletableFuture<?> release : Set.copyOf(pending)) {
-                if (!Waits.until(deadline, nanos -> Waits.done(release, nanos))) {
+                if (!Uninterruptibly.until(deadline, nanos -> Waits.done(release, nanos))) {
                     release.cancel(false);
                     unfinished++;
                 }

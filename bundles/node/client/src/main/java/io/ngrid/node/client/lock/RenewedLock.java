@@ -7,6 +7,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -210,7 +211,7 @@ final class RenewedLock implements HeldLock {
 
     /** Waits for the holder to close the lock, and returns whether it has. */
     boolean awaitClose(long deadline) {
-        return Waits.until(deadline, nanos -> closed.await(nanos, TimeUnit.NANOSECONDS));
+        return Uninterruptibly.until(deadline, nanos -> closed.await(nanos, TimeUnit.NANOSECONDS));
     }
 
     private synchronized List<LossCallback> callbacks() {

@@ -9,6 +9,7 @@ import io.ngrid.spi.Backoff;
 import io.ngrid.spi.callback.ListenerThread.Call;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.view.OverdueSingleton;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +120,7 @@ final class SingletonRunner implements SingletonRegistration {
         while (!isClosed()) {
             RenewedLock lock = acquire(yieldNanos());
             long pause = lock == null ? Waits.SECOND : pauseAfter(lock, serve(lock), backoff);
-            Waits.until(Waits.deadline(pause), this::awaitClose);
+            Uninterruptibly.until(Waits.deadline(pause), this::awaitClose);
         }
     }
 
@@ -464,7 +465,7 @@ final class SingletonRunner implements SingletonRegistration {
     }
 
     private boolean join(long deadline) {
-        return Waits.until(deadline, nanos -> {
+        return Uninterruptibly.until(deadline, nanos -> {
             TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
             return !thread.isAlive();
         });

@@ -2,6 +2,7 @@ package io.ngrid.node.loop.lanes;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -64,6 +65,7 @@ public final class ThreadLanes implements Lanes {
             this.failed = failed;
             this.thread = new Thread(this, name);
             thread.setDaemon(true);
+            Uninterruptibly.load();
         }
 
         @Override
@@ -108,21 +110,7 @@ public final class ThreadLanes implements Lanes {
             signalled.set(true);
             unblock();
             if (Thread.currentThread() != thread) {
-                joinUninterruptibly();
-            }
-        }
-
-        private void joinUninterruptibly() {
-            boolean interrupted = false;
-            while (thread.isAlive()) {
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
+                Uninterruptibly.join(thread);
             }
         }
 
