@@ -215,4 +215,9 @@ final class Endpoint implements Transport {
         network.ended(this);
         latest.values().forEach(connection -> connection.died(connection.endOf(this), notifyPeers));
     }
+
+    @Override
+    public IoLoop startOnCurrentThread() {
+        throw new UnsupportedOperationException("this transport has no sockets");
+    }
 }

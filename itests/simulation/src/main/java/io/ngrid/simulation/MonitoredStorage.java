@@ -8,6 +8,8 @@ import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.message.StorageHistories;
+import io.ngrid.spi.storage.Backup;
+import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Checkpoints;
@@ -17,6 +19,8 @@ import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.storage.SavedClock;
+import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.Seed;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
@@ -27,6 +31,7 @@ import io.ngrid.spi.storage.VoteStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -71,6 +76,21 @@ final class MonitoredStorage implements Storage {
                         options.knownLevel(),
                         largeBodyBytes);
                 return new MonitoredStorage(delegate.open(disk, small, random), monitor, alive);
+            }
+
+            @Override
+            public SavedState saved(Path directory, Consumer<String> reading) {
+                return delegate.saved(directory, reading);
+            }
+
+            @Override
+            public void create(Path directory, Identity identity, Seed seed, RandomGenerator random) {
+                delegate.create(directory, identity, seed, random);
+            }
+
+            @Override
+            public Optional<Identity> identity(Path root) throws IOException {
+                return delegate.identity(root);
             }
         };
     }
@@ -198,6 +218,11 @@ final class MonitoredStorage implements Storage {
         @Override
         public void close() {
             group.close();
+        }
+
+        @Override
+        public Backup backUp(BackupRequest request) {
+            return group.backUp(request);
         }
     }
 

@@ -5,7 +5,9 @@ import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.Seed;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.StorageOptions;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -105,5 +108,15 @@ final class FaultyStorageFactory implements StorageFactory {
             }
         }
         return -1;
+    }
+
+    @Override
+    public void create(Path directory, Identity identity, Seed seed, RandomGenerator random) {
+        real.create(directory, identity, seed, random);
+    }
+
+    @Override
+    public Optional<Identity> identity(Path root) throws IOException {
+        return real.identity(root);
     }
 }

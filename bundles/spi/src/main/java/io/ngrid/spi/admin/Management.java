@@ -19,26 +19,20 @@ public interface Management {
      *
      * @since 1.5
      */
-    default TopicOperations topics(Actor actor) {
-        throw new UnsupportedOperationException("topics");
-    }
+    TopicOperations topics(Actor actor);
     /**
      * Operations on the connections of clients to this node.
      *
      * @since 1.5
      */
-    default ConnectionOperations connections(Actor actor) {
-        throw new UnsupportedOperationException("connections");
-    }
+    ConnectionOperations connections(Actor actor);
 
     /**
      * Operations on the policies of this node's AMQP server.
      *
      * @since 1.6
      */
-    default PolicyOperations policies(Actor actor) {
-        throw new UnsupportedOperationException("policies");
-    }
+    PolicyOperations policies(Actor actor);
     /** Operations on maps. */
     MapOperations maps(Actor actor);
     /** The JSON form of the results. */
@@ -49,7 +43,5 @@ public interface Management {
      *
      * @since 1.5
      */
-    default SearchOperations searches(Actor actor) {
-        throw new UnsupportedOperationException("searches");
-    }
+    SearchOperations searches(Actor actor);
 }

@@ -56,7 +56,5 @@ public interface MapOperations {
      * @param from empty for the first page, then {@link KeyPage#next}
      * @since 1.5
      */
-    default KeyPage keys(String map, String prefix, String from, int max) {
-        throw new UnsupportedOperationException("keys");
-    }
+    KeyPage keys(String map, String prefix, String from, int max);
 }

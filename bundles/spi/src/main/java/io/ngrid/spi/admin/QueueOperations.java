@@ -51,9 +51,7 @@ public interface QueueOperations {
      * @param options any of {@code priority}, {@code ttl}, {@code delay}, {@code dedup.key}, {@code ordering.key}, {@code attachment} in Base64, and {@code header.NAME}
      * @since 1.5
      */
-    default OfferResult offer(String queue, String text, Map<String, String> options) {
-        throw new UnsupportedOperationException("offer");
-    }
+    OfferResult offer(String queue, String text, Map<String, String> options);
     /** Removes the head, and returns it as text or hexadecimal. */
     @Nullable
     String poll(String queue);
@@ -84,7 +82,5 @@ public interface QueueOperations {
      *
      * @since 1.5
      */
-    default Page elementsIn(String queue, ElementGroup group, long fromSequence, int max) {
-        return elements(queue, group.state(), fromSequence, max);
-    }
+    Page elementsIn(String queue, ElementGroup group, long fromSequence, int max);
 }

@@ -140,9 +140,7 @@ public interface Group extends AutoCloseable {
      * @throws IllegalStateException if there is no checkpoint yet
      * @throws StorageException if it cannot be written or a file of the node is corrupt; the partial backup is deleted
      */
-    default Backup backUp(BackupRequest request) {
-        throw new UnsupportedOperationException("this storage is not backed by a directory");
-    }
+    Backup backUp(BackupRequest request);
 
     /** Closes all files. Unflushed changes are lost. */
     @Override

@@ -42,9 +42,7 @@ public interface StorageFactory {
      * @throws CorruptionException if a backup is incomplete or modified
      * @throws StorageException if it cannot be read
      */
-    default SavedState saved(Path directory, Consumer<String> reading) {
-        throw new UnsupportedOperationException("this storage is not backed by a directory");
-    }
+    SavedState saved(Path directory, Consumer<String> reading);
 
     /**
      * Creates the data directory of a single-node cluster with an initial state. No node can start on it until it is
@@ -57,9 +55,7 @@ public interface StorageFactory {
      * @throws IllegalArgumentException if the directory is not empty
      * @throws StorageException if it cannot be written; the partial content is deleted
      */
-    default void create(Path directory, Identity identity, Seed seed, java.util.random.RandomGenerator random) {
-        throw new UnsupportedOperationException("this storage is not backed by a directory");
-    }
+    void create(Path directory, Identity identity, Seed seed, java.util.random.RandomGenerator random);
 
     /**
      * Reads the identity of a data directory. It changes nothing, and a node may be running there.
@@ -68,7 +64,5 @@ public interface StorageFactory {
      * @return the identity, or empty if no node has used the directory
      * @throws IOException if it cannot be read
      */
-    default Optional<Identity> identity(Path directory) throws IOException {
-        throw new UnsupportedOperationException("this storage is not backed by a directory");
-    }
+    Optional<Identity> identity(Path directory) throws IOException;
 }

@@ -23,9 +23,7 @@ public interface Transport extends AutoCloseable {
      * @throws IOException as {@link #start}
      * @throws UnsupportedOperationException if this transport does not support it
      */
-    default IoLoop startOnCurrentThread() throws IOException {
-        throw new UnsupportedOperationException("this transport requires a dedicated thread");
-    }
+    IoLoop startOnCurrentThread() throws IOException;
 
     /** The I/O loop of a transport without a dedicated thread. */
     interface IoLoop {

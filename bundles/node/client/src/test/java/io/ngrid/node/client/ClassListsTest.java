@@ -13,7 +13,6 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.map.ClusterMap;
-import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.rpc.Request;
@@ -77,17 +76,7 @@ class ClassListsTest {
     }
 
     private <T> ClusterMap<T, T> map(Codec<T> keys, Codec<T> values) {
-        ClusterMap.Local local = new ClusterMap.Local() {
-            @Override
-            public byte[] get(byte[] key) {
-                return RIGHT.encode(DEBIT);
-            }
-
-            @Override
-            public MapWatch watch() {
-                return grid.watch;
-            }
-        };
+        ClusterMap.Local local = grid.local(key -> RIGHT.encode(DEBIT));
         return new ClusterMap<>(
                 MAP, keys, values, grid.client, local, grid.timeoutNanos, Application.UNTRACKED.audit());
     }

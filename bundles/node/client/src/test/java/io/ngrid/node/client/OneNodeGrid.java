@@ -150,22 +150,8 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     }
 
     public <V> ClusterMap<String, V> map(String name, Codec<V> values, long timeoutNanos) {
-        ClusterMap.Local local = new ClusterMap.Local() {
-            @Override
-            public byte @Nullable [] get(byte[] key) {
-                return state.query(new Query.Get(name, key)) instanceof Answer.Value value ? value.value() : null;
-            }
-
-            @Override
-            public MapWatch watch() {
-                return watch;
-            }
-
-            @Override
-            public ListenerThreads listenerThreads() {
-                return listenerThreads;
-            }
-        };
+        ClusterMap.Local local = local(
+                key -> state.query(new Query.Get(name, key)) instanceof Answer.Value value ? value.value() : null);
         return new ClusterMap<>(
                 MapSettings.of(name, "string", values.name()),
                 Codecs.string(),
@@ -435,5 +421,30 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
         callback.shutdown();
         callbacks.close();
         listenerThreads.close();
+    }
+
+    @Override
+    public StateWatch stateWatch() {
+        throw new UnsupportedOperationException("this inbox does not report changes of its state");
+    }
+
+    /** A local replica of a map whose values come from a function. */
+    public ClusterMap.Local local(Function<byte[], byte @Nullable []> values) {
+        return new ClusterMap.Local() {
+            @Override
+            public byte @Nullable [] get(byte[] key) {
+                return values.apply(key);
+            }
+
+            @Override
+            public MapWatch watch() {
+                return watch;
+            }
+
+            @Override
+            public ListenerThreads listenerThreads() {
+                return listenerThreads;
+            }
+        };
     }
 }

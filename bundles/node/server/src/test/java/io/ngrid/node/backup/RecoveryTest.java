@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -168,6 +169,11 @@ class RecoveryTest {
         @Override
         public void create(Path root, Identity identity, Seed seed, RandomGenerator ids) {
             storage.create(root, identity, seed, ids);
+        }
+
+        @Override
+        public Optional<Identity> identity(Path root) throws IOException {
+            return storage.identity(root);
         }
     }
 }

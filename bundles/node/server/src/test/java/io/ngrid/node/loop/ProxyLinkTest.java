@@ -215,6 +215,11 @@ class ProxyLinkTest {
 
         @Override
         public void close() {}
+
+        @Override
+        public IoLoop startOnCurrentThread() {
+            throw new UnsupportedOperationException("this transport has no sockets");
+        }
     }
 
     private final class FakeNode implements ProxyLink.Host {

@@ -55,13 +55,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         byte @Nullable [] get(byte[] key);
 
         /** The source of changes for listeners, which all maps of the node share. */
-        default MapWatch watch() {
-            throw new UnsupportedOperationException("this map does not support listeners");
-        }
+        MapWatch watch();
 
-        default ListenerThreads listenerThreads() {
-            throw new UnsupportedOperationException("this map does not support listeners");
-        }
+        ListenerThreads listenerThreads();
 
         /** How long to wait for the leader in a call that also works without one; 0 if there is none to wait for. */
         default long leaderWaitNanos() {

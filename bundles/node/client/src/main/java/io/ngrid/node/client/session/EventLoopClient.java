@@ -57,9 +57,7 @@ public final class EventLoopClient implements GridClient {
         GridState state();
 
         /** See {@link GridClient#stateWatch}. */
-        default StateWatch stateWatch() {
-            throw new UnsupportedOperationException("this inbox does not report changes of its state");
-        }
+        StateWatch stateWatch();
 
         /** See {@link GridClient#level}. */
         default int level() {

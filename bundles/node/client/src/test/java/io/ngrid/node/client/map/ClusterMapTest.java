@@ -238,7 +238,7 @@ class ClusterMapTest {
                 Codecs.string(),
                 Codecs.bytes(),
                 grid.client,
-                key -> null,
+                grid.local(key -> null),
                 grid.timeoutNanos,
                 Application.UNTRACKED.audit());
     }
@@ -252,7 +252,7 @@ class ClusterMapTest {
                 Codecs.string(),
                 Codecs.string(),
                 grid.client,
-                key -> null,
+                grid.local(key -> null),
                 grid.timeoutNanos,
                 Application.UNTRACKED.audit());
         assertThatThrownBy(() -> text.get("a"))

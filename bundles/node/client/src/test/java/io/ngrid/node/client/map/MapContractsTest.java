@@ -149,7 +149,7 @@ class MapContractsTest {
                 Codecs.string(),
                 Codecs.string(),
                 grid.client,
-                key -> null,
+                grid.local(key -> null),
                 grid.timeoutNanos,
                 Application.UNTRACKED.audit());
         assertThatThrownBy(() -> text.putIfAbsent("a", "x"))

@@ -10,6 +10,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
@@ -84,5 +85,10 @@ class AsynchronousStepsTest implements EventLoopClient.Inbox {
 
         assertThatThrownBy(step::join).hasCauseInstanceOf(NotExecutedException.class);
         assertThat(submitted).isEmpty();
+    }
+
+    @Override
+    public StateWatch stateWatch() {
+        throw new UnsupportedOperationException("this inbox does not report changes of its state");
     }
 }

@@ -10,6 +10,7 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
+import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
@@ -64,6 +65,11 @@ class EventLoopClientTest {
 
         synchronized int size() {
             return calls.size();
+        }
+
+        @Override
+        public StateWatch stateWatch() {
+            throw new UnsupportedOperationException("this inbox does not report changes of its state");
         }
     }
 
