@@ -12,6 +12,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.api.consumer.QueueDeletedException;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
@@ -144,7 +145,8 @@ abstract class ObjectKind<S> {
 
     /** Whether the cluster has rejected a call because the queue was deleted. */
     static boolean isDeletion(String queue, ConfigurationException rejection) {
-        return String.valueOf(rejection.getMessage()).startsWith("queue " + queue + " was deleted");
+        return rejection.getCause() instanceof QueueDeletedException deleted
+                && deleted.queue().equals(queue);
     }
 
     /** The options of a shell command that give a queue a codec and its classes. */

@@ -125,7 +125,9 @@ public final class FailureReason {
 
     private static @Nullable Throwable causeOf(Throwable thrown) {
         try {
-            return thrown.getCause();
+            Throwable cause = thrown.getCause();
+            // A reason names the exception that the application can catch, instead of this internal cause.
+            return cause instanceof QueueDeletedException ? null : cause;
         } catch (Throwable e) {
             return null;
         }

@@ -2,6 +2,7 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
+import io.ngrid.api.Names;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
@@ -10,7 +11,10 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.api.SubscriptionFullException;
+import io.ngrid.api.consumer.QueueDeletedException;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
@@ -34,6 +38,17 @@ public final class Failures {
             case UNKNOWN_NAME, BAD_COMMAND, NOT_EMPTY, WRONG_STATE ->
                 new NotExecutedException("not executed: " + message);
         };
+    }
+
+    /** The exception for a rejected creation. Its cause identifies a deleted queue, unless that was a topic or a temporary queue. */
+    static RuntimeException creationRejected(Action creation, Result.Failed failed) {
+        if (failed.reason() == Result.Reason.DELETED && creation instanceof CatalogAction.CreateQueue queue) {
+            String name = queue.settings().name();
+            if (!Names.isTopic(name) && !Names.isTemporary(name)) {
+                return new ConfigurationException(failed.message(), new QueueDeletedException(name, failed.message()));
+            }
+        }
+        return exception(failed.reason(), failed.message());
     }
 
     /**

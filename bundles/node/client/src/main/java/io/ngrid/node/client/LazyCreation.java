@@ -309,7 +309,7 @@ final class LazyCreation {
         } else if (error != null || response == null) {
             fail(() -> Failures.notCreated(error));
         } else if (response.result() instanceof Result.Failed failed) {
-            fail(() -> Failures.exception(failed.reason(), failed.message()));
+            fail(() -> Failures.creationRejected(create, failed));
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
             client.selectors().executed(create);

@@ -15,6 +15,8 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.FailureReason;
+import io.ngrid.api.consumer.QueueDeletedException;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.GridClient;
@@ -182,7 +184,11 @@ class ClusterQueueTest {
         assertThatThrownBy(() -> queue.offer("b"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(deleted)
-                .hasMessageContaining("ngrid:queue-create");
+                .hasMessageContaining("ngrid:queue-create")
+                .satisfies(e -> assertThat(FailureReason.of(e).text("")).contains("ConfigurationException: " + deleted))
+                .cause()
+                .isInstanceOfSatisfying(
+                        QueueDeletedException.class, e -> assertThat(e.queue()).isEqualTo(queue.name()));
         assertThatThrownBy(() -> grid.queue(queue.name()).size())
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(deleted);
