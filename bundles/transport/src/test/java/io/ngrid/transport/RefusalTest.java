@@ -11,6 +11,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
+import io.ngrid.testkit.TestPeers;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.PeerUpdate;
@@ -136,15 +137,14 @@ class RefusalTest {
         StorageId one = storage();
         TestTransport a = start(TestTransport.named("node-1")
                 .member(cluster(), one, member("node-1", one), member("node-2", storage())));
-        LocalIdentity provisional = new LocalIdentity(storage(), cluster(), List.of(member("node-2", storage())), true);
+        LocalIdentity provisional = TestPeers.inCluster(storage(), cluster(), List.of(member("node-2", storage())), true);
         TestTransport b =
                 start(TestTransport.named("node-2").identity(provisional).peer(a.port()));
         List<Refusal> reported = awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
         assertThat(reported.get(1).voters()).contains(b.id);
         assertThat(reported.get(0).message()).contains("(provisional)");
 
-        b.identity = new LocalIdentity(
-                a.identity.voters().get(1).storage(), null, List.of(), false); // as in [M1], except for the storage ID
+        b.identity = TestPeers.withoutCluster(a.identity.voters().get(1).storage()); // as in [M1], except for the storage ID
         b.transport.reconnect();
 
         await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
@@ -160,7 +160,7 @@ class RefusalTest {
 
     @Test
     void rejectsCopiedDataDirectoryAsDuplicate() throws Exception {
-        LocalIdentity copied = new LocalIdentity(storage(), null, List.of(), false);
+        LocalIdentity copied = TestPeers.withoutCluster(storage());
         TestTransport a = start(TestTransport.named("node-1").identity(copied));
         TestTransport b = start(TestTransport.named("node-1").identity(copied).peer(a.port()));
         awaitRefusal(Refusal.Kind.DUPLICATE_NODE_ID, a, b);
@@ -238,9 +238,9 @@ class RefusalTest {
         StorageId two = storage();
         List<Member> voters = List.of(member("node-1", one), member("node-2", two));
         TestTransport newer =
-                start(TestTransport.named("node-1").identity(new LocalIdentity(one, cluster, voters, false, 1, 1)));
+                start(TestTransport.named("node-1").identity(TestPeers.atLevel(one, cluster, voters, 1, 1)));
         TestTransport older = start(TestTransport.named("node-2")
-                .identity(new LocalIdentity(two, cluster, voters, false, 0, 0))
+                .identity(TestPeers.atLevel(two, cluster, voters, 0, 0))
                 .peer(newer.port()));
         for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, newer, older)) {
             assertThat(reported.message())
@@ -248,7 +248,7 @@ class RefusalTest {
                     .endsWith("supports at most 0: upgrade node-2");
         }
 
-        older.identity = new LocalIdentity(two, cluster, voters, false, 0, 1);
+        older.identity = TestPeers.atLevel(two, cluster, voters, 0, 1);
         older.transport.reconnect();
         await().atMost(TIMEOUT).until(() -> newer.isConnectedTo(older) && older.isConnectedTo(newer));
     }
@@ -346,7 +346,7 @@ class RefusalTest {
             assertThat(a.connected).isEmpty();
             assertThat(a.transport.peers()).isEmpty();
 
-            a.identity = new LocalIdentity(storage(), null, List.of(), false);
+            a.identity = TestPeers.withoutCluster(storage());
             a.transport.reconnect();
             await().atMost(TIMEOUT).until(() -> a.resolvedAt(proxy.port()).size() == 2);
             assertThat(a.resolvedAt(proxy.port()).get(1)).isEqualTo(a.member());

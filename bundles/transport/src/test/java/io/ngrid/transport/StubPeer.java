@@ -9,7 +9,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.Message;
-import io.ngrid.spi.transport.LocalIdentity;
+import io.ngrid.testkit.TestPeers;
 import io.ngrid.transport.wire.Frame;
 import io.ngrid.transport.wire.FrameDecoder;
 import io.ngrid.transport.wire.Frames;
@@ -47,7 +47,7 @@ final class StubPeer implements AutoCloseable {
                 "test",
                 new NodeInfo(new NodeId(node), "127.0.0.1", port),
                 INSTANCE,
-                new LocalIdentity(STORAGE, null, List.of(), false),
+                TestPeers.withoutCluster(STORAGE),
                 List.of(),
                 List.of(),
                 false);

@@ -15,6 +15,7 @@ import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.transport.TransportOptions;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.TestPeers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
     final Map<PeerAddress, List<Member>> resolved = new ConcurrentHashMap<>();
     final List<Refusal> refused = new CopyOnWriteArrayList<>();
     volatile Consumer<Message> onMessage = message -> {};
-    volatile LocalIdentity identity = new LocalIdentity(new StorageId(UUID.randomUUID()), null, List.of(), false);
+    volatile LocalIdentity identity = TestPeers.withoutCluster(new StorageId(UUID.randomUUID()));
     /** The names of the threads that requested the identity. The transport does so whenever its state changes. */
     final Set<String> identityThreads = ConcurrentHashMap.newKeySet();
 
@@ -146,7 +147,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
         }
 
         Builder member(ClusterId cluster, StorageId storage, Member... voters) {
-            return identity(new LocalIdentity(storage, cluster, Arrays.asList(voters), false));
+            return identity(TestPeers.inCluster(storage, cluster, Arrays.asList(voters), false));
         }
 
         Builder peer(int port) {

@@ -3,6 +3,7 @@ package io.ngrid.fuzz;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.transport.wire.Handshake;
@@ -46,7 +47,7 @@ final class FakePeer implements AutoCloseable {
     /** A handshake that the node accepts. Each number is a different peer. */
     Handshake validHandshake(int number) {
         StorageId storage = new StorageId(new UUID(2, number));
-        return handshake(1, 1, NodePair.CLUSTER, "a-" + number, new LocalIdentity(storage, null, List.of(), false));
+        return handshake(1, 1, NodePair.CLUSTER, "a-" + number, new LocalIdentity(storage, null, List.of(), false, FeatureLevel.FIRST, FeatureLevel.LATEST, List.of(), ""));
     }
 
     /** A handshake in which everything except the address is random. */
@@ -59,7 +60,7 @@ final class FakePeer implements AutoCloseable {
                 TEXTS[random.nextInt(TEXTS.length)],
                 NAMES[random.nextInt(NAMES.length)],
                 new LocalIdentity(
-                        storage, cluster, List.of(), random.nextBoolean(), random.nextInt(9), random.nextInt(9)));
+                        storage, cluster, List.of(), random.nextBoolean(), random.nextInt(9), random.nextInt(9), List.of(), ""));
     }
 
     private Handshake handshake(int from, int to, String cluster, String node, LocalIdentity identity) {

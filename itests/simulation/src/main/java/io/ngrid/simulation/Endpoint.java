@@ -167,7 +167,7 @@ final class Endpoint implements Transport {
         for (Endpoint other : network.endpoints()) {
             if (other != this) {
                 NodeInfo info = new NodeInfo(other.options.node(), other.options.host(), other.options.port());
-                peers.add(new PeerStatus(info, ends.containsKey(other.node()), 0, 0, 0, 0, 0, 0, 0));
+                peers.add(new PeerStatus(info, ends.containsKey(other.node()), 0, 0, 0, 0, 0, 0, 0, false, ""));
             }
         }
         return peers;

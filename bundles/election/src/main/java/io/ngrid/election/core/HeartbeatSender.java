@@ -133,6 +133,6 @@ final class HeartbeatSender {
                         echo.round(),
                         echo.epoch(),
                         replyRequested,
-                        stateHash));
+                        stateHash, false, 0));
     }
 }

@@ -159,7 +159,7 @@ final class CoreFixture {
                 echoRound,
                 echoEpoch,
                 false,
-                StateHash.NONE);
+                StateHash.NONE, false, 0);
     }
 
     static boolean granted(List<ElectionEffect> effects) {

@@ -90,7 +90,7 @@ class CommandsTest {
                     }
                     if (name.equals("queues")) {
                         return List.of(
-                                new QueueSummary(ORDERS, "", "string", paused, size, 1, 2, dead, 10, 0, 0, 0, 4, 0));
+                                new QueueSummary(ORDERS, "", "string", paused, size, 1, 2, dead, 10, 0, 0, 0, 4, 0, "", "", 0, -1, 0, ORDERS));
                     }
                     calls.add((actor == null ? "" : ((Actor) actor[0]).user() + " ") + name + Arrays.toString(args));
                     if (results.get(name) instanceof RuntimeException failure) {
@@ -352,7 +352,7 @@ class CommandsTest {
                 -1,
                 blockedBy,
                 holder,
-                held ? 360_000 : -1);
+                held ? 360_000 : -1, "", Map.of());
     }
 
     private String listAt80Columns(String state, ElementView element) {
@@ -433,15 +433,7 @@ class CommandsTest {
     }
 
     private static ElementView element(long sequence) {
-        return new ElementView(
-                sequence,
-                ElementState.DEAD,
-                3,
-                0,
-                -1,
-                "",
-                "no stock",
-                new Content(Content.Format.TEXT, "x", 1, false, ""));
+        return new ElementBuilder(sequence, ElementState.DEAD, new Content(Content.Format.TEXT, "x", 1, false, "")).attempts(3).reason("no stock").build();
     }
 
     @Test
@@ -467,17 +459,7 @@ class CommandsTest {
 
     @Test
     void showsOrderingKeyAndHeadersButLeavesPipedColumnsUnchanged() {
-        ElementView waiting = new ElementView(
-                5,
-                ElementState.DELAYED,
-                0,
-                0,
-                -1,
-                "",
-                "",
-                element(5).content(),
-                "k\033[2J",
-                Map.of("trace", "a\nb", "by", "c"));
+        ElementView waiting = new ElementBuilder(5, ElementState.DELAYED, element(5).content()).orderingKey("k\033[2J").headers(Map.of("trace", "a\nb", "by", "c")).build();
         results.put("element", waiting);
         results.put("elementsIn", new QueueOperations.Page(List.of(waiting), -1));
         String key = Printable.of(waiting.orderingKey());
@@ -618,8 +600,8 @@ class CommandsTest {
     @Test
     void topicInfoListsSubscriptionsWithEscapedFilters() {
         QueueSummary full = new QueueSummary(
-                "orders.eu", "", "string", false, 7, 1, 2, 0, 10, 0, 0, 0, 4, 0, ORDERS, "a=\u001b[2J", 3, -1);
-        results.put("summary", new TopicSummary(ORDERS, "string", 13, 0, List.of(full), List.of("orders.eu")));
+                "orders.eu", "", "string", false, 7, 1, 2, 0, 10, 0, 0, 0, 4, 0, ORDERS, "a=\u001b[2J", 3, -1, 0, "orders.eu");
+        results.put("summary", new TopicSummary(ORDERS, "string", 13, 0, List.of(full), List.of("orders.eu"), 0));
         results.put("settings", Map.of("codec", "string"));
         assertThat(run(new TopicInfoCommand(), "topic", ORDERS))
                 .containsPattern("Full +\\| orders.eu")
@@ -630,8 +612,8 @@ class CommandsTest {
     @Test
     void showsPriorityAndTimeToLiveOnlyIfAnElementHasThem() {
         Content content = new Content(Content.Format.TEXT, "a", 1, false, "");
-        ElementView plain = new ElementView(1, ElementState.READY, 0, 0, -1, "", "", content);
-        ElementView urgent = new ElementView(2, ElementState.READY, 0, 0, -1, "", "", content, "", Map.of(), 9, 60_000);
+        ElementView plain = new ElementBuilder(1, ElementState.READY, content).build();
+        ElementView urgent = new ElementBuilder(2, ElementState.READY, content).priority(9).ttlMillis(60_000).build();
         width = 200;
         results.put("elementsIn", new QueueOperations.Page(List.of(plain), -1));
         assertThat(run(new ElementListCommand(), "queue", ORDERS)).doesNotContain("Priority", "TTL");

@@ -38,47 +38,4 @@ public record NodeSummary(
         int consumers,
         long unreachableMillis) {
 
-    /** Creates the summary of a node without a known time of disconnection. */
-    public NodeSummary(
-            String node,
-            boolean local,
-            String address,
-            String state,
-            String reason,
-            boolean leader,
-            MemberRole role,
-            String version,
-            long lagEntries,
-            DiskHealth disk,
-            long reportAgeMillis,
-            Latency writes,
-            Latency reads,
-            Latency fsyncs,
-            Latency acks,
-            long diskFreeBytes,
-            long diskTotalBytes,
-            long certificateExpiryMillis,
-            int consumers) {
-        this(
-                node,
-                local,
-                address,
-                state,
-                reason,
-                leader,
-                role,
-                version,
-                lagEntries,
-                disk,
-                reportAgeMillis,
-                writes,
-                reads,
-                fsyncs,
-                acks,
-                diskFreeBytes,
-                diskTotalBytes,
-                certificateExpiryMillis,
-                consumers,
-                -1);
-    }
 }

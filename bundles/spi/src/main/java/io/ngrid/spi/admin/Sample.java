@@ -17,15 +17,4 @@ public record Sample(
         long handlingP99Micros,
         long blocked) {
 
-    /** Creates a sample without blocked elements. */
-    public Sample(
-            long timeMillis,
-            long backlog,
-            long inFlight,
-            double offeredPerSecond,
-            double takenPerSecond,
-            long oldestMillis,
-            long handlingP99Micros) {
-        this(timeMillis, backlog, inFlight, offeredPerSecond, takenPerSecond, oldestMillis, handlingP99Micros, 0);
-    }
 }

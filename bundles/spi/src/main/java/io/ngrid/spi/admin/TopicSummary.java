@@ -21,17 +21,6 @@ public record TopicSummary(
         List<QueueSummary> subscriptions,
         List<String> fullSubscriptions,
         long unrouted) {
-    /** Creates the summary of a topic whose publications have all reached a subscription. */
-    public TopicSummary(
-            String name,
-            String codec,
-            long published,
-            double publishedPerSecond,
-            List<QueueSummary> subscriptions,
-            List<String> fullSubscriptions) {
-        this(name, codec, published, publishedPerSecond, subscriptions, fullSubscriptions, 0);
-    }
-
     /** The subscriptions that are not temporary. */
     public List<QueueSummary> durableSubscriptions() {
         return subscriptions.stream().filter(queue -> !queue.temporary()).toList();

@@ -8,6 +8,7 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Printable;
 import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.ConsumerInfo;
@@ -261,7 +262,7 @@ class AdministrationTest {
     void compositeDataIsNeverRenderedAsHtml() {
         String markup = "<HTML>a";
         ElementView element = new ElementView(
-                1, ElementState.DEAD, 1, 0, -1, "", markup, new Content(Content.Format.TEXT, markup, 7, false, ""));
+                1, ElementState.DEAD, 1, 0, -1, "", markup, new Content(Content.Format.TEXT, markup, 7, false, ""), "", Map.of(), OfferOptions.DEFAULT_PRIORITY, -1, -1, "", -1, "", Map.of());
         view.audit(new Actor(markup, Actor.Channel.HTTP), "queue-create", markup, false, markup);
 
         ElementInfo info = OpenData.of(element);
@@ -361,7 +362,7 @@ class AdministrationTest {
                 60_000,
                 7,
                 "shop",
-                5));
+                5, "", Map.of()));
         OldElement old = new OldElement(1, "DELAYED", 0, 0, -1, "", "", "TEXT", "x", 1, false, "");
         ObjectName newNode = new ObjectName("test:node=new");
         ObjectName oldNode = new ObjectName("test:node=old");
@@ -399,7 +400,7 @@ class AdministrationTest {
 
     private static ElementView delayed(long remainingMillis, String key, Map<String, String> headers) {
         Content content = new Content(Content.Format.TEXT, "x", 1, false, "");
-        return new ElementView(1, ElementState.DELAYED, 0, 0, remainingMillis, "", "", content, key, headers);
+        return new ElementView(1, ElementState.DELAYED, 0, 0, remainingMillis, "", "", content, key, headers, OfferOptions.DEFAULT_PRIORITY, -1, -1, "", -1, "", Map.of());
     }
 
     @Test

@@ -36,13 +36,13 @@ class QueueHistoryTest {
         history.add(2, List.of());
         assertThat(history.of("a")).isEmpty();
         history.add(3, List.of(queue("a", "", 0)));
-        assertThat(history.of("a")).containsExactly(new Sample(3, 0, 0, 0, 0, 0, 0));
+        assertThat(history.of("a")).containsExactly(new Sample(3, 0, 0, 0, 0, 0, 0, 0));
     }
 
     @Test
     void totalAddsCountsAndExcludesDeadLetters() {
         history.add(1, List.of(queue("a", "", 1), queue("a.dlq", "a", 100), queue("b", "", 2)));
-        assertThat(history.total()).containsExactly(new Sample(1, 3, 0, 0, 0, 2, 0));
+        assertThat(history.total()).containsExactly(new Sample(1, 3, 0, 0, 0, 2, 0, 0));
     }
 
     @Test
@@ -61,7 +61,7 @@ class QueueHistoryTest {
     void idleBacklogTakesLessThanTwoKibibytes() {
         List<List<QueueSummary>> samples = LongStream.of(1, 2, 3)
                 .mapToObj(age -> IntStream.range(0, 1_000)
-                        .mapToObj(i -> new QueueSummary("q" + i, "", "string", false, 5, 0, 0, 0, -1, 0, 0, age, 0, 0))
+                        .mapToObj(i -> new QueueSummary("q" + i, "", "string", false, 5, 0, 0, 0, -1, 0, 0, age, 0, 0, "", "", 0, -1, 0, "q" + i))
                         .toList())
                 .toList();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -73,6 +73,6 @@ class QueueHistoryTest {
     }
 
     private static QueueSummary queue(String name, String source, long ready) {
-        return new QueueSummary(name, source, "string", false, ready, 0, 0, 0, -1, 0, 0, ready, 0, 0);
+        return new QueueSummary(name, source, "string", false, ready, 0, 0, 0, -1, 0, 0, ready, 0, 0, "", "", 0, -1, 0, name);
     }
 }

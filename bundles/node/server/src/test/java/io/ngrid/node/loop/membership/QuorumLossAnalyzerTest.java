@@ -54,7 +54,7 @@ class QuorumLossAnalyzerTest {
                         0,
                         0,
                         false,
-                        StateHash.NONE),
+                        StateHash.NONE, false, 0),
                 0);
     }
 

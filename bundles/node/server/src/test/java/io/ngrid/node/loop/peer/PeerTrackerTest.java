@@ -17,6 +17,7 @@ import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.TestPeers;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class PeerTrackerTest {
     }
 
     private NodeStatus.PeerView two(Configuration configuration) {
-        PeerStatus link = new PeerStatus(new NodeInfo(TWO.node(), "h", 7400), true, 0, 0, 0, 0, 0, 0, 0);
+        PeerStatus link = TestPeers.connected(new NodeInfo(TWO.node(), "h", 7400), 0);
         return tracker.views(0, List.of(link), List.of(), configuration, null).get(0);
     }
 
@@ -57,7 +58,7 @@ class PeerTrackerTest {
                         0,
                         0,
                         false,
-                        StateHash.NONE),
+                        StateHash.NONE, false, 0),
                 0);
         return two(BOTH).disk();
     }
@@ -97,7 +98,7 @@ class PeerTrackerTest {
 
     /** The current time is 10 ms. */
     private long silentMillis(long receivedNanos) {
-        PeerStatus link = new PeerStatus(new NodeInfo(TWO.node(), "h", 7400), true, 0, 0, 0, 0, 0, 0, receivedNanos);
+        PeerStatus link = TestPeers.connected(new NodeInfo(TWO.node(), "h", 7400), receivedNanos);
         return tracker.views(10_000_000, List.of(link), List.of(), BOTH, null)
                 .get(0)
                 .silentMillis();

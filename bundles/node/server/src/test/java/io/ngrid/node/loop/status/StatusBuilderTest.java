@@ -29,9 +29,9 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
-import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.TestPeers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -54,12 +54,12 @@ class StatusBuilderTest {
     }
 
     private static NodeStatus build(StatusBuilder builder, String host, GridState state) {
-        PeerStatus peer = new PeerStatus(new NodeInfo(new NodeId("node-2"), host, 7400), true, 0, 0, 0, 0, 0, 0, 0);
+        PeerStatus peer = TestPeers.connected(new NodeInfo(new NodeId("node-2"), host, 7400), 0);
         return builder.build(
                 1,
                 NodeState.FOLLOWER,
                 "",
-                new LocalIdentity(NODE.storage(), null, List.of(), false),
+                TestPeers.withoutCluster(NODE.storage()),
                 null,
                 List.of(peer),
                 null,
