@@ -49,61 +49,33 @@ public final class ClientLink {
     /**
      * Describes a link whose other properties are empty or 0.
      *
-     * @param role see {@link #role()}
-     * @param address see {@link #address()}
      * @return the description
      */
     public static ClientLink of(Role role, String address) {
         return new ClientLink(role, address, "", "", "", 0, 0, "");
     }
 
-    /**
-     * Returns a copy with another queue.
-     *
-     * @param queue see {@link #queue()}
-     * @return the copy
-     */
+    /** Returns a copy with another queue. */
     public ClientLink withQueue(String queue) {
         return new ClientLink(role, address, queue, topic, selector, credit, unsettled, blocked);
     }
 
-    /**
-     * Returns a copy with another topic.
-     *
-     * @param topic see {@link #topic()}
-     * @return the copy
-     */
+    /** Returns a copy with another topic. */
     public ClientLink withTopic(String topic) {
         return new ClientLink(role, address, queue, topic, selector, credit, unsettled, blocked);
     }
 
-    /**
-     * Returns a copy with another selector.
-     *
-     * @param selector see {@link #selector()}
-     * @return the copy
-     */
+    /** Returns a copy with another selector. */
     public ClientLink withSelector(String selector) {
         return new ClientLink(role, address, queue, topic, selector, credit, unsettled, blocked);
     }
 
-    /**
-     * Returns a copy with other numbers of messages.
-     *
-     * @param credit see {@link #credit()}
-     * @param unsettled see {@link #unsettled()}
-     * @return the copy
-     */
+    /** Returns a copy with other numbers of messages. */
     public ClientLink withFlow(long credit, long unsettled) {
         return new ClientLink(role, address, queue, topic, selector, credit, unsettled, blocked);
     }
 
-    /**
-     * Returns a copy with another reason for being blocked.
-     *
-     * @param blocked see {@link #blocked()}
-     * @return the copy
-     */
+    /** Returns a copy with another reason for being blocked. */
     public ClientLink withBlocked(String blocked) {
         return new ClientLink(role, address, queue, topic, selector, credit, unsettled, blocked);
     }

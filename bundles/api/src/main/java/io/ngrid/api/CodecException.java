@@ -21,11 +21,7 @@ public class CodecException extends NGridException {
 
     private final transient @Nullable List<byte[]> undecoded;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public CodecException(String message) {
         this(message, null);
     }
@@ -33,7 +29,6 @@ public class CodecException extends NGridException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public CodecException(String message, @Nullable Throwable cause) {
@@ -43,7 +38,6 @@ public class CodecException extends NGridException {
     /**
      * Creates an exception for a batch that was removed from a queue and only partly decoded.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      * @param decoded the elements of the batch that were decoded
      */
@@ -54,7 +48,6 @@ public class CodecException extends NGridException {
     /**
      * Creates an exception for removed elements that could be neither decoded nor kept as dead letters.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      * @param decoded the elements of the batch that were decoded
      * @param undecoded the bytes of the remaining elements

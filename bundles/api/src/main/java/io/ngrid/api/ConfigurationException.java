@@ -9,11 +9,7 @@ import org.jspecify.annotations.Nullable;
 public class ConfigurationException extends NGridException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public ConfigurationException(String message) {
         super(message);
     }
@@ -21,7 +17,6 @@ public class ConfigurationException extends NGridException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public ConfigurationException(String message, @Nullable Throwable cause) {

@@ -168,7 +168,6 @@ public record ConsumerSettings(
      * Returns a copy of these settings with the given concurrency.
      *
      * @param value the number of elements to process concurrently
-     * @return the new settings
      */
     public ConsumerSettings withConcurrency(int value) {
         return new ConsumerSettings(
@@ -179,7 +178,6 @@ public record ConsumerSettings(
      * Returns a copy of these settings with a fixed prefetch, which replaces an automatic one.
      *
      * @param value the number of additional elements to buffer locally
-     * @return the new settings
      */
     public ConsumerSettings withPrefetch(int value) {
         return new ConsumerSettings(
@@ -191,7 +189,6 @@ public record ConsumerSettings(
      * elements that it will start within about 100 ms, at most {@value DistributedQueue#MAX_RECEIVE}. If the listener
      * slows down or hangs, the consumer releases them without counting an attempt.
      *
-     * @return the new settings
      * @since 1.5
      */
     public ConsumerSettings withAutoPrefetch() {
@@ -210,7 +207,6 @@ public record ConsumerSettings(
      * Returns a copy of these settings with the given lease.
      *
      * @param value the lease duration
-     * @return the new settings
      */
     public ConsumerSettings withLease(Duration value) {
         return new ConsumerSettings(
@@ -221,7 +217,6 @@ public record ConsumerSettings(
      * Returns a copy of these settings with the given maximum processing time.
      *
      * @param value the time after which the listener is interrupted
-     * @return the new settings
      */
     public ConsumerSettings withHandlingMax(Duration value) {
         return new ConsumerSettings(
@@ -233,7 +228,6 @@ public record ConsumerSettings(
      *
      * @param initial the delay after the first failed attempt
      * @param max the limit up to which the delay doubles; equal to {@code initial} for a constant delay
-     * @return the new settings
      * @throws ConfigurationException if a value is out of range
      * @since 1.4
      */
@@ -246,7 +240,6 @@ public record ConsumerSettings(
      * Returns a copy of these settings with the given grace period.
      *
      * @param value the time that running listeners have to finish when the consumer stops
-     * @return the new settings
      * @throws ConfigurationException if the value is out of range
      * @since 1.4
      */

@@ -107,18 +107,6 @@ public record DeliverySettings(
     /**
      * Creates settings without options.
      *
-     * @param maxDeliveries see the record
-     * @param elementTtl see the record
-     * @param capacityBytes see the record
-     * @param strict see the record
-     * @param deadLetters see the record
-     * @param dedupWindow see the record
-     * @param topic see the record
-     * @param filter see the record
-     * @param redeliveryDelay see the record
-     * @param redeliveryDelayMax see the record
-     * @param deadLetterExpired see the record
-     * @param policy see the record
      * @since 1.6
      */
     public DeliverySettings(
@@ -153,14 +141,6 @@ public record DeliverySettings(
     /**
      * Creates settings in which those after {@code filter} are unset.
      *
-     * @param maxDeliveries see the record
-     * @param elementTtl see the record
-     * @param capacityBytes see the record
-     * @param strict see the record
-     * @param deadLetters see the record
-     * @param dedupWindow see the record
-     * @param topic see the record
-     * @param filter see the record
      * @since 1.5
      */
     public DeliverySettings(
@@ -190,12 +170,6 @@ public record DeliverySettings(
     /**
      * Creates settings without a topic.
      *
-     * @param maxDeliveries see the record
-     * @param elementTtl see the record
-     * @param capacityBytes see the record
-     * @param strict see the record
-     * @param deadLetters see the record
-     * @param dedupWindow see the record
      * @since 1.4
      */
     public DeliverySettings(
@@ -208,15 +182,7 @@ public record DeliverySettings(
         this(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, null, null);
     }
 
-    /**
-     * Creates settings without a {@code dedupWindow}.
-     *
-     * @param maxDeliveries see the record
-     * @param elementTtl see the record
-     * @param capacityBytes see the record
-     * @param strict see the record
-     * @param deadLetters see the record
-     */
+    /** Creates settings without a {@code dedupWindow}. */
     public DeliverySettings(
             @Nullable Integer maxDeliveries,
             @Nullable Duration elementTtl,
@@ -256,7 +222,6 @@ public record DeliverySettings(
      *
      * @param value the number of deliveries after which a returned element becomes a dead letter, 0 for no limit, or
      *     {@code null} for unset
-     * @return the new settings
      */
     public DeliverySettings withMaxDeliveries(@Nullable Integer value) {
         return copy(value, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
@@ -266,7 +231,6 @@ public record DeliverySettings(
      * Returns a copy of these settings with the given time to live.
      *
      * @param value the time after which an unconsumed element expires, or {@code null} for unset
-     * @return the new settings
      */
     public DeliverySettings withElementTtl(@Nullable Duration value) {
         return copy(maxDeliveries, value, capacityBytes, strict, deadLetters, dedupWindow, topic, filter);
@@ -276,7 +240,6 @@ public record DeliverySettings(
      * Returns a copy of these settings with the given capacity in bytes.
      *
      * @param value the maximum total size of the elements, or {@code null} for unset
-     * @return the new settings
      */
     public DeliverySettings withCapacityBytes(@Nullable Long value) {
         return copy(maxDeliveries, elementTtl, value, strict, deadLetters, dedupWindow, topic, filter);
@@ -287,7 +250,6 @@ public record DeliverySettings(
      *
      * @param value whether the elements of one receive must be settled before further elements are delivered, or
      *     {@code null} for unset
-     * @return the new settings
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
         return copy(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
@@ -297,7 +259,6 @@ public record DeliverySettings(
      * Returns a copy of these settings with the given dead-letter queue.
      *
      * @param value the name of the queue, or {@code null} for unset
-     * @return the new settings
      */
     public DeliverySettings withDeadLetters(@Nullable String value) {
         return copy(maxDeliveries, elementTtl, capacityBytes, strict, value, dedupWindow, topic, filter);
@@ -307,7 +268,6 @@ public record DeliverySettings(
      * Returns a copy with another {@code dedupWindow}.
      *
      * @param value the window, or null to leave it unset
-     * @return the copy
      * @since 1.4
      */
     public DeliverySettings withDedupWindow(@Nullable Duration value) {
@@ -318,7 +278,6 @@ public record DeliverySettings(
      * Returns a copy that subscribes the queue to a topic.
      *
      * @param value the name of the topic, or null to leave it unset
-     * @return the copy
      * @since 1.5
      */
     public DeliverySettings withTopic(@Nullable String value) {
@@ -329,7 +288,6 @@ public record DeliverySettings(
      * Returns a copy with another filter for the publications of its topic.
      *
      * @param value the filter, or null to leave it unset
-     * @return the copy
      * @since 1.5
      */
     public DeliverySettings withFilter(@Nullable HeaderFilter value) {
@@ -340,7 +298,6 @@ public record DeliverySettings(
      * Returns a copy with another pause after the second failed delivery to a client.
      *
      * @param value the pause, or null to leave it unset
-     * @return the copy
      * @since 1.6
      */
     public DeliverySettings withRedeliveryDelay(@Nullable Duration value) {
@@ -351,7 +308,6 @@ public record DeliverySettings(
      * Returns a copy with another limit for the pause before a redelivery to a client.
      *
      * @param value the limit, or null to leave it unset
-     * @return the copy
      * @since 1.6
      */
     public DeliverySettings withRedeliveryDelayMax(@Nullable Duration value) {
@@ -362,7 +318,6 @@ public record DeliverySettings(
      * Returns a copy that keeps or drops expired elements.
      *
      * @param value whether they become dead letters, or null to leave it unset
-     * @return the copy
      * @since 1.6
      */
     public DeliverySettings withDeadLetterExpired(@Nullable Boolean value) {
@@ -373,7 +328,6 @@ public record DeliverySettings(
      * Returns a copy that names another policy as the source of the settings.
      *
      * @param value the pattern of the policy, or null to leave it unset
-     * @return the copy
      * @since 1.6
      */
     public DeliverySettings withPolicy(@Nullable String value) {
@@ -386,7 +340,6 @@ public record DeliverySettings(
      *
      * @param key the key in a queue's configuration file
      * @param value the value in the syntax of that file, or null to leave it unset
-     * @return the copy
      * @since 1.9
      */
     public DeliverySettings withOption(String key, @Nullable String value) {

@@ -23,7 +23,6 @@ public class DrainException extends IllegalStateException {
     /**
      * Creates an exception that carries the elements that were not transferred.
      *
-     * @param message the detail message
      * @param cause the exception thrown by the collection, or {@code null} if it was full and no insertion was
      *     attempted
      * @param elements the elements that are neither in the queue nor in the collection

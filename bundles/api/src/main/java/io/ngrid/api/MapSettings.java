@@ -59,7 +59,6 @@ public record MapSettings(
      * Returns a copy of these settings with the given default time to live.
      *
      * @param value the time to live of entries that are put without one, or {@code null} if they never expire
-     * @return the new settings
      */
     public MapSettings withTtl(@Nullable Duration value) {
         return new MapSettings(name, keyCodec, keyClasses, valueCodec, valueClasses, value);
@@ -70,7 +69,6 @@ public record MapSettings(
      *
      * @param keys the class names of the key codec
      * @param values the class names of the value codec
-     * @return the new settings
      * @since 1.2
      */
     public MapSettings withClasses(List<String> keys, List<String> values) {

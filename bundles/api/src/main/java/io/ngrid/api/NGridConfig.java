@@ -144,32 +144,7 @@ public record NGridConfig(
         require(isInRange(upgradeSettle, Duration.ZERO), "upgrade.settle", upgradeSettle, "0 to 30 d");
     }
 
-    /**
-     * Creates a configuration without {@code options}. Prefer {@link #builder()}.
-     *
-     * @param cluster see {@link #cluster()}
-     * @param nodeId see {@link #nodeId()}
-     * @param host see {@link #host()}
-     * @param port see {@link #port()}
-     * @param peers see {@link #peers()}
-     * @param dataDirectory see {@link #dataDirectory()}
-     * @param replicationQuorum see {@link #replicationQuorum()}
-     * @param durability see {@link #durability()}
-     * @param heartbeat see {@link #heartbeat()}
-     * @param electionTimeout see {@link #electionTimeout()}
-     * @param electionCatchupMax see {@link #electionCatchupMax()}
-     * @param replicationLagMax see {@link #replicationLagMax()}
-     * @param snapshotRate see {@link #snapshotRate()}
-     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
-     * @param handback see {@link #handback()}
-     * @param handbackDelay see {@link #handbackDelay()}
-     * @param operationTimeout see {@link #operationTimeout()}
-     * @param sessionTimeout see {@link #sessionTimeout()}
-     * @param upgradeSettle see {@link #upgradeSettle()}
-     * @param membership see {@link #membership()}
-     * @param tls see {@link #tls()}
-     * @param insecure see {@link #insecure()}
-     */
+    /** Creates a configuration without {@code options}. Prefer {@link #builder()}. */
     public NGridConfig(
             String cluster,
             NodeId nodeId,
@@ -219,31 +194,7 @@ public record NGridConfig(
                 Map.of());
     }
 
-    /**
-     * Creates a configuration without TLS. Prefer {@link #builder()}.
-     *
-     * @param cluster see {@link #cluster()}
-     * @param nodeId see {@link #nodeId()}
-     * @param host see {@link #host()}
-     * @param port see {@link #port()}
-     * @param peers see {@link #peers()}
-     * @param dataDirectory see {@link #dataDirectory()}
-     * @param replicationQuorum see {@link #replicationQuorum()}
-     * @param durability see {@link #durability()}
-     * @param heartbeat see {@link #heartbeat()}
-     * @param electionTimeout see {@link #electionTimeout()}
-     * @param electionCatchupMax see {@link #electionCatchupMax()}
-     * @param replicationLagMax see {@link #replicationLagMax()}
-     * @param snapshotRate see {@link #snapshotRate()}
-     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
-     * @param handback see {@link #handback()}
-     * @param handbackDelay see {@link #handbackDelay()}
-     * @param operationTimeout see {@link #operationTimeout()}
-     * @param sessionTimeout see {@link #sessionTimeout()}
-     * @param upgradeSettle see {@link #upgradeSettle()}
-     * @param membership see {@link #membership()}
-     * @param insecure see {@link #insecure()}
-     */
+    /** Creates a configuration without TLS. Prefer {@link #builder()}. */
     public NGridConfig(
             String cluster,
             NodeId nodeId,
@@ -291,30 +242,7 @@ public record NGridConfig(
                 insecure);
     }
 
-    /**
-     * Creates a configuration with the default {@code membership}. Prefer {@link #builder()}.
-     *
-     * @param cluster see {@link #cluster()}
-     * @param nodeId see {@link #nodeId()}
-     * @param host see {@link #host()}
-     * @param port see {@link #port()}
-     * @param peers see {@link #peers()}
-     * @param dataDirectory see {@link #dataDirectory()}
-     * @param replicationQuorum see {@link #replicationQuorum()}
-     * @param durability see {@link #durability()}
-     * @param heartbeat see {@link #heartbeat()}
-     * @param electionTimeout see {@link #electionTimeout()}
-     * @param electionCatchupMax see {@link #electionCatchupMax()}
-     * @param replicationLagMax see {@link #replicationLagMax()}
-     * @param snapshotRate see {@link #snapshotRate()}
-     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
-     * @param handback see {@link #handback()}
-     * @param handbackDelay see {@link #handbackDelay()}
-     * @param operationTimeout see {@link #operationTimeout()}
-     * @param sessionTimeout see {@link #sessionTimeout()}
-     * @param upgradeSettle see {@link #upgradeSettle()}
-     * @param insecure see {@link #insecure()}
-     */
+    /** Creates a configuration with the default {@code membership}. Prefer {@link #builder()}. */
     public NGridConfig(
             String cluster,
             NodeId nodeId,
@@ -360,29 +288,7 @@ public record NGridConfig(
                 insecure);
     }
 
-    /**
-     * Creates a configuration with the default {@code upgradeSettle} of one hour. Prefer {@link #builder()}.
-     *
-     * @param cluster see {@link #cluster()}
-     * @param nodeId see {@link #nodeId()}
-     * @param host see {@link #host()}
-     * @param port see {@link #port()}
-     * @param peers see {@link #peers()}
-     * @param dataDirectory see {@link #dataDirectory()}
-     * @param replicationQuorum see {@link #replicationQuorum()}
-     * @param durability see {@link #durability()}
-     * @param heartbeat see {@link #heartbeat()}
-     * @param electionTimeout see {@link #electionTimeout()}
-     * @param electionCatchupMax see {@link #electionCatchupMax()}
-     * @param replicationLagMax see {@link #replicationLagMax()}
-     * @param snapshotRate see {@link #snapshotRate()}
-     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
-     * @param handback see {@link #handback()}
-     * @param handbackDelay see {@link #handbackDelay()}
-     * @param operationTimeout see {@link #operationTimeout()}
-     * @param sessionTimeout see {@link #sessionTimeout()}
-     * @param insecure see {@link #insecure()}
-     */
+    /** Creates a configuration with the default {@code upgradeSettle} of one hour. Prefer {@link #builder()}. */
     public NGridConfig(
             String cluster,
             NodeId nodeId,
@@ -522,7 +428,6 @@ public record NGridConfig(
          * Sets the cluster name.
          *
          * @param value the name; see {@link Names}
-         * @return this builder
          */
         public Builder cluster(String value) {
             cluster = value;
@@ -533,7 +438,6 @@ public record NGridConfig(
          * Sets the ID of the node.
          *
          * @param value the ID; see {@link NodeId}
-         * @return this builder
          */
         public Builder nodeId(String value) {
             nodeId = new NodeId(value);
@@ -544,7 +448,6 @@ public record NGridConfig(
          * Sets the address on which the node listens.
          *
          * @param value a host name or IP address
-         * @return this builder
          */
         public Builder host(String value) {
             host = value;
@@ -555,7 +458,6 @@ public record NGridConfig(
          * Sets the TCP port.
          *
          * @param value 1 to 65535, or 0 for any free port
-         * @return this builder
          */
         public Builder port(int value) {
             port = value;
@@ -566,19 +468,13 @@ public record NGridConfig(
          * Sets the peers.
          *
          * @param value the peer addresses, each {@code host:port} or {@code id@host:port}
-         * @return this builder
          */
         public Builder peers(String... value) {
             peers = java.util.Arrays.stream(value).map(PeerAddress::parse).toList();
             return this;
         }
 
-        /**
-         * Sets the peers.
-         *
-         * @param value the peer addresses
-         * @return this builder
-         */
+        /** Sets the peers. */
         public Builder peers(List<PeerAddress> value) {
             peers = List.copyOf(value);
             return this;
@@ -588,7 +484,6 @@ public record NGridConfig(
          * Sets the data directory.
          *
          * @param value a directory that no other node uses; created if it does not exist
-         * @return this builder
          */
         public Builder dataDirectory(Path value) {
             dataDirectory = Objects.requireNonNull(value);
@@ -599,19 +494,13 @@ public record NGridConfig(
          * Sets the replication quorum W.
          *
          * @param value 1 to the number of voters, or 0 for a majority
-         * @return this builder
          */
         public Builder replicationQuorum(int value) {
             replicationQuorum = value;
             return this;
         }
 
-        /**
-         * Sets when a log entry is considered durably stored.
-         *
-         * @param value the durability mode
-         * @return this builder
-         */
+        /** Sets when a log entry is considered durably stored. */
         public Builder durability(Durability value) {
             durability = Objects.requireNonNull(value);
             return this;
@@ -621,7 +510,6 @@ public record NGridConfig(
          * Sets the heartbeat interval.
          *
          * @param value at least 10 ms
-         * @return this builder
          */
         public Builder heartbeat(Duration value) {
             heartbeat = Objects.requireNonNull(value);
@@ -632,7 +520,6 @@ public record NGridConfig(
          * Sets the time without contact after which the leader is considered failed.
          *
          * @param value at least 5 heartbeats
-         * @return this builder
          */
         public Builder electionTimeout(Duration value) {
             electionTimeout = Objects.requireNonNull(value);
@@ -643,7 +530,6 @@ public record NGridConfig(
          * Sets the maximum amount of log that a prospective leader fetches from a peer before it campaigns.
          *
          * @param value the limit in bytes, 0 to 8 MiB
-         * @return this builder
          */
         public Builder electionCatchupMax(int value) {
             electionCatchupMax = value;
@@ -654,7 +540,6 @@ public record NGridConfig(
          * Sets how far a connected node may lag behind the leader before writes wait for it.
          *
          * @param value the limit in log bytes, 64 KiB to 1 TiB
-         * @return this builder
          */
         public Builder replicationLagMax(long value) {
             replicationLagMax = value;
@@ -665,7 +550,6 @@ public record NGridConfig(
          * Sets the rate at which the leader sends snapshots, summed over all receivers.
          *
          * @param value bytes per second, at least 64 KiB, or 0 for no limit
-         * @return this builder
          */
         public Builder snapshotRate(long value) {
             snapshotRate = value;
@@ -681,19 +565,13 @@ public record NGridConfig(
          * succeed.
          *
          * @param value the limit in bytes, 64 KiB to 1 TiB
-         * @return this builder
          */
         public Builder mapsMemoryMax(long value) {
             mapsMemoryMax = value;
             return this;
         }
 
-        /**
-         * Sets whether leadership is transferred to a returning node with a higher ID.
-         *
-         * @param value the policy
-         * @return this builder
-         */
+        /** Sets whether leadership is transferred to a returning node with a higher ID. */
         public Builder handback(Handback value) {
             handback = Objects.requireNonNull(value);
             return this;
@@ -704,7 +582,6 @@ public record NGridConfig(
          * transferred to it. The delay doubles with each attempt within ten minutes.
          *
          * @param value 1 ms to 1 h
-         * @return this builder
          */
         public Builder handbackDelay(Duration value) {
             handbackDelay = Objects.requireNonNull(value);
@@ -715,7 +592,6 @@ public record NGridConfig(
          * Sets the timeout of operations that have no timeout parameter.
          *
          * @param value at least 1 ms
-         * @return this builder
          */
         public Builder operationTimeout(Duration value) {
             operationTimeout = Objects.requireNonNull(value);
@@ -727,7 +603,6 @@ public record NGridConfig(
          * its record of that node's operations, and the node opens a new session if it returns.
          *
          * @param value at least 10 election timeouts
-         * @return this builder
          */
         public Builder sessionTimeout(Duration value) {
             sessionTimeout = Objects.requireNonNull(value);
@@ -739,7 +614,6 @@ public record NGridConfig(
          * releases do not support. Until then, any node can be downgraded.
          *
          * @param value 0 to 30 days
-         * @return this builder
          */
         public Builder upgradeSettle(Duration value) {
             upgradeSettle = Objects.requireNonNull(value);
@@ -751,18 +625,12 @@ public record NGridConfig(
          * Only the leader's setting applies.
          *
          * @param value the node IDs; none by default
-         * @return this builder
          */
         public Builder promote(String... value) {
             return promote(java.util.Arrays.stream(value).map(NodeId::new).toList());
         }
 
-        /**
-         * Sets the nodes that are promoted to voters automatically; see {@link #promote(String...)}.
-         *
-         * @param value the node IDs
-         * @return this builder
-         */
+        /** Sets the nodes that are promoted to voters automatically; see {@link #promote(String...)}. */
         public Builder promote(List<NodeId> value) {
             membership = new Membership(value, membership.replace(), membership.replaceAfter());
             return this;
@@ -771,9 +639,6 @@ public record NGridConfig(
         /**
          * Sets whether a node that returns without its data automatically replaces its former self as a voter. Only the
          * leader's setting applies.
-         *
-         * @param value the replacement policy
-         * @return this builder
          */
         public Builder replace(Replace value) {
             membership = new Membership(membership.promote(), value, membership.replaceAfter());
@@ -784,7 +649,6 @@ public record NGridConfig(
          * Sets the time for which a node's lost storage must have been absent before it is replaced automatically.
          *
          * @param value 0 to 30 days
-         * @return this builder
          */
         public Builder replaceAfter(Duration value) {
             membership = new Membership(membership.promote(), membership.replace(), value);
@@ -795,7 +659,6 @@ public record NGridConfig(
          * Enables TLS between nodes and sets this node's certificate.
          *
          * @param value a PEM file, or a PKCS12 file that also contains the private key
-         * @return this builder
          */
         public Builder tlsCertificate(Path value) {
             tlsCertificate = value;
@@ -806,7 +669,6 @@ public record NGridConfig(
          * Sets the private key of this node's certificate.
          *
          * @param value a PEM or PKCS12 file
-         * @return this builder
          */
         public Builder tlsKey(Path value) {
             tlsKey = value;
@@ -817,7 +679,6 @@ public record NGridConfig(
          * Sets the certificate authorities that are trusted to issue node certificates.
          *
          * @param value a PEM or PKCS12 file
-         * @return this builder
          */
         public Builder tlsTrusted(Path value) {
             tlsTrusted = value;
@@ -828,7 +689,6 @@ public record NGridConfig(
          * Sets the file that contains the password of the PKCS12 files.
          *
          * @param value a file whose first line is the password
-         * @return this builder
          */
         public Builder tlsPasswordFile(Path value) {
             tlsPasswordFile = value;
@@ -839,7 +699,6 @@ public record NGridConfig(
          * Sets the identity against which peer certificates are verified.
          *
          * @param value the address or the node ID
-         * @return this builder
          */
         public Builder tlsVerify(TlsVerify value) {
             tlsVerify = value;
@@ -850,7 +709,6 @@ public record NGridConfig(
          * Restricts the TLS protocol versions.
          *
          * @param value the JDK names of the allowed versions, or an empty list for the JDK defaults
-         * @return this builder
          */
         public Builder tlsProtocols(List<String> value) {
             tlsProtocols = List.copyOf(value);
@@ -861,7 +719,6 @@ public record NGridConfig(
          * Restricts the TLS cipher suites.
          *
          * @param value the JDK names of the allowed suites, or an empty list for the JDK defaults
-         * @return this builder
          */
         public Builder tlsCiphers(List<String> value) {
             tlsCiphers = List.copyOf(value);
@@ -873,7 +730,6 @@ public record NGridConfig(
          * migrates to TLS.
          *
          * @param value {@code true} to allow them
-         * @return this builder
          */
         public Builder insecure(boolean value) {
             insecure = value;
@@ -886,7 +742,6 @@ public record NGridConfig(
          *
          * @param key the configuration key
          * @param value the value, in the syntax of the configuration file
-         * @return this builder
          */
         public Builder option(String key, String value) {
             options.put(Objects.requireNonNull(key), Objects.requireNonNull(value));

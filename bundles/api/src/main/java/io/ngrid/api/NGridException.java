@@ -13,11 +13,7 @@ import org.jspecify.annotations.Nullable;
 public class NGridException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public NGridException(String message) {
         super(sanitize(message));
     }
@@ -25,7 +21,6 @@ public class NGridException extends RuntimeException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public NGridException(String message, @Nullable Throwable cause) {

@@ -6,11 +6,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeClosedException extends NotExecutedException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public NodeClosedException(String message) {
         super(message);
     }
@@ -18,7 +14,6 @@ public class NodeClosedException extends NotExecutedException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public NodeClosedException(String message, @Nullable Throwable cause) {

@@ -6,11 +6,7 @@ import org.jspecify.annotations.Nullable;
 public class NotExecutedException extends NGridException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public NotExecutedException(String message) {
         super(message);
     }
@@ -18,7 +14,6 @@ public class NotExecutedException extends NGridException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public NotExecutedException(String message, @Nullable Throwable cause) {

@@ -90,7 +90,6 @@ public final class OfferOptions {
      * Makes the offer a duplicate if the queue has added an element with this key within its {@code dedup.window}.
      *
      * @param key any string; the cluster stores a 128-bit digest of it
-     * @return the changed options
      */
     public OfferOptions withDeduplicationKey(String key) {
         return new OfferOptions(
@@ -101,7 +100,6 @@ public final class OfferOptions {
      * Delivers the element only after all earlier elements with this key have left the queue.
      *
      * @param key 1 to {@value #MAX_ORDERING_KEY} characters
-     * @return the changed options
      */
     public OfferOptions withOrderingKey(String key) {
         if (key.isEmpty() || key.length() > MAX_ORDERING_KEY) {
@@ -117,7 +115,6 @@ public final class OfferOptions {
      *
      * @param name the name; not empty
      * @param value the value
-     * @return the changed options
      */
     public OfferOptions withHeader(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
@@ -139,7 +136,6 @@ public final class OfferOptions {
      * Makes the element available only after a delay.
      *
      * @param time zero to {@link Delivery#MAX_DELAY}
-     * @return the changed options
      */
     public OfferOptions withDelay(Duration time) {
         if (time.isNegative() || time.compareTo(Delivery.MAX_DELAY) > 0) {
@@ -154,7 +150,6 @@ public final class OfferOptions {
      * ordering key, and a strict queue ignores priorities.
      *
      * @param value 0 to {@value #MAX_PRIORITY}
-     * @return the changed options
      * @since 1.5
      */
     public OfferOptions withPriority(int value) {
@@ -169,7 +164,6 @@ public final class OfferOptions {
      * {@code element.ttl}, the shorter one applies.
      *
      * @param time 1 ms to 3,660 days; must be longer than the delay
-     * @return the changed options
      * @since 1.5
      */
     public OfferOptions withTimeToLive(Duration time) {
@@ -189,7 +183,6 @@ public final class OfferOptions {
      * @param described headers that describe the attachment. Consumers and filters see them like other headers;
      *     {@link #withHeader} takes precedence for the same name. An offer fails if a name or value exceeds 64 KiB in
      *     UTF-8
-     * @return the changed options
      * @throws IllegalArgumentException if a name is empty, or a name or value contains an unpaired surrogate
      * @since 1.5
      */
@@ -208,7 +201,6 @@ public final class OfferOptions {
      * earlier part, and apply the other parts. Without this option, a duplicate fails the whole operation. It has no
      * effect on other offers, and is not stored.
      *
-     * @return the changed options
      * @since 1.5
      */
     public OfferOptions withDuplicateOmitted() {
@@ -222,7 +214,6 @@ public final class OfferOptions {
      * on an offer to a queue, and is not stored.
      *
      * @param selectors the exact texts of the selectors that the publication does not match
-     * @return the changed options
      * @since 1.5
      */
     public OfferOptions withUnmatchedSelectors(Collection<String> selectors) {

@@ -10,11 +10,7 @@ import org.jspecify.annotations.Nullable;
 public class OutcomeUnknownException extends NGridException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public OutcomeUnknownException(String message) {
         super(message);
     }
@@ -22,7 +18,6 @@ public class OutcomeUnknownException extends NGridException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public OutcomeUnknownException(String message, @Nullable Throwable cause) {

@@ -9,11 +9,7 @@ import org.jspecify.annotations.Nullable;
 public class OverloadedException extends NotExecutedException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public OverloadedException(String message) {
         super(message);
     }
@@ -21,7 +17,6 @@ public class OverloadedException extends NotExecutedException {
     /**
      * Creates an exception with the given message and cause.
      *
-     * @param message the detail message
      * @param cause the cause, or {@code null}
      */
     public OverloadedException(String message, @Nullable Throwable cause) {

@@ -53,7 +53,6 @@ public record QueueSettings(
      * Returns a copy of these settings with the given registered classes.
      *
      * @param changed the names of the registered classes
-     * @return the new settings
      * @since 1.1
      */
     public QueueSettings withClasses(List<String> changed) {
@@ -64,7 +63,6 @@ public record QueueSettings(
      * Returns a copy of these settings with the given delivery settings.
      *
      * @param changed the delivery settings
-     * @return the new settings
      * @since 1.1
      */
     public QueueSettings with(DeliverySettings changed) {
@@ -75,7 +73,6 @@ public record QueueSettings(
      * Returns a copy of these settings with the given capacity.
      *
      * @param elements the maximum number of elements, at least 1, or {@link Long#MAX_VALUE} for no limit
-     * @return the new settings
      * @since 1.5
      */
     public QueueSettings withCapacity(long elements) {
@@ -86,7 +83,6 @@ public record QueueSettings(
      * Returns a copy of these settings with the given full policy.
      *
      * @param policy what happens to an offer when the queue is full
-     * @return the new settings
      * @since 1.5
      */
     public QueueSettings withFullPolicy(FullPolicy policy) {

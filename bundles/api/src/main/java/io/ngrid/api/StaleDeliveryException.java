@@ -10,11 +10,7 @@ package io.ngrid.api;
 public class StaleDeliveryException extends NGridException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public StaleDeliveryException(String message) {
         super(message);
     }

@@ -9,11 +9,7 @@ package io.ngrid.api;
 public class SubscriptionFullException extends StorageFullException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates an exception with the given message.
-     *
-     * @param message the detail message
-     */
+    /** Creates an exception with the given message. */
     public SubscriptionFullException(String message) {
         super(message);
     }

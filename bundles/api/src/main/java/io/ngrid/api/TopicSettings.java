@@ -46,7 +46,6 @@ public record TopicSettings(
      * Returns a copy with the given registered classes.
      *
      * @param changed the names of the classes
-     * @return the new settings
      */
     public TopicSettings withClasses(List<String> changed) {
         return new TopicSettings(name, codec, changed, dedupWindow);
@@ -56,7 +55,6 @@ public record TopicSettings(
      * Returns a copy with another deduplication window.
      *
      * @param window the window, or null to leave it unset
-     * @return the new settings
      */
     public TopicSettings withDedupWindow(@Nullable Duration window) {
         return new TopicSettings(name, codec, classes, window);

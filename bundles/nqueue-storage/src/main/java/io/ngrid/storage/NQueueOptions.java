@@ -86,7 +86,6 @@ public record NQueueOptions(
      * Returns a copy with the given durability.
      *
      * @param newDurability when changes become durable
-     * @return the modified settings
      */
     public NQueueOptions with(Durability newDurability) {
         return new NQueueOptions(newDurability, interval, segmentBytes, cacheBytes, maxElements, maxBytes, whenFull);
@@ -96,7 +95,6 @@ public record NQueueOptions(
      * Returns a copy that uses {@link Durability#INTERVAL}.
      *
      * @param newInterval maximum delay between a change and its fsync
-     * @return the modified settings
      */
     public NQueueOptions withInterval(Duration newInterval) {
         return new NQueueOptions(
@@ -108,7 +106,6 @@ public record NQueueOptions(
      *
      * @param newSegmentBytes size of a segment file
      * @param newCacheBytes size of each of the head and tail caches
-     * @return the modified settings
      */
     public NQueueOptions withSizes(long newSegmentBytes, long newCacheBytes) {
         return new NQueueOptions(durability, interval, newSegmentBytes, newCacheBytes, maxElements, maxBytes, whenFull);
@@ -120,7 +117,6 @@ public record NQueueOptions(
      * @param newMaxElements maximum number of queued elements
      * @param newMaxBytes maximum total size of the queued elements
      * @param newWhenFull how appends behave when the queue is full
-     * @return the modified settings
      */
     public NQueueOptions withBounds(long newMaxElements, long newMaxBytes, WhenFull newWhenFull) {
         return new NQueueOptions(

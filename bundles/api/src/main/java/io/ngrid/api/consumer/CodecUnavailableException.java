@@ -26,7 +26,6 @@ public final class CodecUnavailableException extends NotExecutedException {
     /**
      * Creates the exception.
      *
-     * @param message the detail message
      * @param recovery decodes the same bytes later
      */
     public CodecUnavailableException(String message, Recovery recovery) {

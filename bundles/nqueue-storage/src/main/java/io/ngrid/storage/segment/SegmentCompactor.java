@@ -45,7 +45,6 @@ public final class SegmentCompactor {
      * {@link QueueStore#recover} recognizes by their positions.
      *
      * @param isLive selects the elements to keep, based on durable state only
-     * @return the copy
      */
     public QueueSegment compactInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
         deleteSuperseded();

@@ -55,7 +55,6 @@ public record Heartbeat(
      *
      * @param rejects see {@link #refusesWrites}
      * @param memoryMax see {@link #queuesMemoryMax}
-     * @return the copy
      * @since 1.5
      */
     public Heartbeat with(boolean rejects, long memoryMax) {

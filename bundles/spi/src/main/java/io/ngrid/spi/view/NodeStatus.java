@@ -116,31 +116,7 @@ public record NodeStatus(
                 List.of());
     }
 
-    /**
-     * A status with an empty version.
-     *
-     * @param node see the record
-     * @param address see the record
-     * @param cluster see the record
-     * @param clusterId see the record
-     * @param storageId see the record
-     * @param state see the record
-     * @param reason see the record
-     * @param leader see the record
-     * @param epoch see the record
-     * @param voters see the record
-     * @param role see the record
-     * @param quorums see the record
-     * @param log see the record
-     * @param applied see the record
-     * @param disk see the record
-     * @param activity see the record
-     * @param featureLevel see the record
-     * @param peers see the record
-     * @param queues see the record
-     * @param maps see the record
-     * @param downtimeMax see the record
-     */
+    /** A status with an empty version. */
     public NodeStatus(
             NodeId node,
             String address,
@@ -188,30 +164,7 @@ public record NodeStatus(
                 "");
     }
 
-    /**
-     * A status in which no downtime counts.
-     *
-     * @param node see the record
-     * @param address see the record
-     * @param cluster see the record
-     * @param clusterId see the record
-     * @param storageId see the record
-     * @param state see the record
-     * @param reason see the record
-     * @param leader see the record
-     * @param epoch see the record
-     * @param voters see the record
-     * @param role see the record
-     * @param quorums see the record
-     * @param log see the record
-     * @param applied see the record
-     * @param disk see the record
-     * @param activity see the record
-     * @param featureLevel see the record
-     * @param peers see the record
-     * @param queues see the record
-     * @param maps see the record
-     */
+    /** A status in which no downtime counts. */
     public NodeStatus(
             NodeId node,
             String address,
@@ -306,15 +259,7 @@ public record NodeStatus(
             boolean isEnough,
             int mayFail,
             String warning) {
-        /**
-         * The view of a cluster in which every reachable voter is healthy.
-         *
-         * @param replication see the record
-         * @param election see the record
-         * @param commit see the record
-         * @param heard see the record
-         * @param writesAllowed see the record
-         */
+        /** The view of a cluster in which every reachable voter is healthy. */
         public QuorumView(int replication, int election, int commit, int heard, boolean writesAllowed) {
             this(
                     replication,
@@ -459,26 +404,7 @@ public record NodeStatus(
             long silentMillis,
             boolean tls,
             String version) {
-        /**
-         * A peer with an empty version.
-         *
-         * @param node see the record
-         * @param address see the record
-         * @param connected see the record
-         * @param voter see the record
-         * @param role see the record
-         * @param storageId see the record
-         * @param disk see the record
-         * @param matchIndex see the record
-         * @param lagEntries see the record
-         * @param lagBytes see the record
-         * @param outboundBytes see the record
-         * @param bytesIn see the record
-         * @param bytesOut see the record
-         * @param reconnects see the record
-         * @param silentMillis see the record
-         * @param tls see the record
-         */
+        /** A peer with an empty version. */
         public PeerView(
                 NodeId node,
                 String address,
