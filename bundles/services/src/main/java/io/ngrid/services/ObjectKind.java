@@ -222,7 +222,7 @@ abstract class ObjectKind<S> {
             return Objects.requireNonNullElse(settings.deliveries().deadLetters(), settings.name() + ".dlq");
         }
 
-        /** The cluster advises a command that would create a plain queue of strings. */
+        /** Replaces the cluster's advice for a deleted subscription, because its command would create a plain queue of strings. */
         @Override
         ConfigurationException explain(QueueSettings settings, ConfigurationException rejection) {
             String name = settings.name();

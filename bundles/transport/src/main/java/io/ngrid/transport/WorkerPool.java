@@ -23,7 +23,7 @@ final class WorkerPool implements Executor {
         executor = new ThreadPoolExecutor(
                 maxThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
                     Thread thread = factory.newThread(() -> {
-                        // Not earlier: a thread that fails to start would stay in the set forever.
+                        // The thread adds itself, because a thread that fails to start would stay in the set forever.
                         threads.add(Thread.currentThread());
                         task.run();
                     });

@@ -27,12 +27,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one object with its decoded copy, field by field, because {@code equals} may be missing or partial. Each method
- * returns the first difference, or null.
+ * Compares one object with its decoded copy, field by field, because {@code equals} may be missing or partial. In all methods,
+ * {@code a} is the original and {@code b} is the copy. A comparison returns the first difference, or null if there is none.
  */
 @SuppressWarnings("ReferenceEquality")
 final class StateComparison {
-    /** Allows a wrapper such as Optional at each of the JSON's 1,000 levels, and bounds fields that are not stored. */
+    /**
+     * The recursion limit is twice the JSON's limit of 1,000 levels, because each level may have a wrapper such as Optional. It also applies to
+     * fields that are not stored, whose depth the JSON does not limit.
+     */
     private static final int MAX_DEPTH = 2_000;
 
     private static final Difference TOO_DEEP = Difference.of("it is nested too deeply; flatten it");
@@ -40,18 +43,18 @@ final class StateComparison {
     /** Cycles are rare, so the visited objects are recorded only after this depth has been reached. */
     private static final int UNTRACKED_DEPTH = 16;
 
-    /** The fields that were lost, but that the manual allows to be. */
+    /** The fields whose values the copy lacks, but whose loss the manual permits. */
     final List<Field> tolerated = new ArrayList<>();
 
-    /** The classes in a key whose {@code equals} may ignore some of their JSON. */
+    /** The classes in a key whose {@code equals} may ignore a stored field, so that equal keys could have different bytes. */
     final List<Class<?>> withCustomEquals = new ArrayList<>();
 
     private final Function<Class<?>, ClassState> states;
 
-    /** Whether to also reject what would let unequal keys share their bytes, or equal keys differ in them. */
+    /** Whether the object is a map key. Two keys must have the same bytes if and only if they are equal, which needs stricter checks. */
     private final boolean keys;
 
-    /** Whether the objects are the values of a field that is not stored, so that any lost field is a difference. */
+    /** Whether the compared values belong to a field that is not stored. No loss is tolerated within such values. */
     private final boolean unstored;
 
     private @Nullable Map<Object, Object> visited;
@@ -67,7 +70,10 @@ final class StateComparison {
         this.unstored = unstored;
     }
 
-    /** Recurses once per level of nesting, so it leaves the remaining work to methods that return before it does. */
+    /**
+     * Compares two values, except the properties that {@code ignored} accepts. Each level of nesting adds this method to the stack, so checks that
+     * need no recursion belong in separate methods.
+     */
     @Nullable
     Difference compare(@Nullable Object a, @Nullable Object b, Predicate<String> ignored) {
         if (a instanceof Record
@@ -103,7 +109,7 @@ final class StateComparison {
         return difference;
     }
 
-    /** Returns false if this pair has been compared, or is being compared further up. */
+    /** Starts the comparison of a pair. Returns false if that pair was already compared, or if a cycle has led back to it. */
     private boolean enter(Object a, Object b) {
         if (visited == null && depth == UNTRACKED_DEPTH) {
             visited = new IdentityHashMap<>();
@@ -182,7 +188,7 @@ final class StateComparison {
 
     // ---- collections, maps and arrays
 
-    /** A container may be decoded as another implementation, unless that loses its order or fields that it adds. */
+    /** A container may be decoded as another implementation, provided that it keeps its order and the fields that its class adds. */
     private @Nullable Difference container(Object a, Object b, @Nullable Difference content) {
         Comparator<?> order = JdkValues.order(b);
         if (order != null
@@ -207,7 +213,7 @@ final class StateComparison {
         while (!JdkValues.isJdk(base)) {
             base = base.getSuperclass();
         }
-        // The fields of other implementations, such as Guava's, hold the elements.
+        // Only a subclass of a concrete JDK container adds state. In other classes, such as Guava's, the fields hold the elements.
         boolean addsFields = base != Object.class
                 && !Modifier.isAbstract(base.getModifiers())
                 && states.apply(a.getClass()).slots.stream()
@@ -275,7 +281,7 @@ final class StateComparison {
         return index;
     }
 
-    /** Removes and returns the copy that is equal, or else one with the same state, or else the first. */
+    /** Removes and returns the unmatched copy of an element. It prefers an equal copy, then one with the same state, then the first. */
     private @Nullable Object counterpart(
             @Nullable Object element, Map<@Nullable Object, @Nullable Object> unmatched, Predicate<String> ignored) {
         if (unmatched.isEmpty() || unmatched.containsKey(element)) {
@@ -340,7 +346,7 @@ final class StateComparison {
     private boolean exactly(@Nullable Object a, @Nullable Object b) {
         try {
             return new StateComparison(states, keys, true).compare(a, b, NONE_IGNORED) == null;
-        } catch (RuntimeException | StackOverflowError e) { // it is not stored, so Jackson may not support it
+        } catch (RuntimeException | StackOverflowError e) { // the value is not stored, so Jackson may not support it
             return false;
         }
     }
@@ -363,7 +369,7 @@ final class StateComparison {
                 tolerated.add(slot.field());
             }
         }
-        // The getter of a field may have another name.
+        // A getter with a different name may expose a lost field, so the results of the getters must match too.
         Slot first = lost.stream()
                 .filter(slot -> slot.role() != Role.EXCLUDED)
                 .findFirst()
@@ -374,7 +380,10 @@ final class StateComparison {
                 : Difference.ofLostField(first.field().getName(), "so that " + visible.path() + " changes");
     }
 
-    /** Tests one field on a new instance, because the copy may also be unequal for a reason that is allowed. */
+    /**
+     * Whether the loss of this field alone makes {@code equals} fail. The test uses a new instance that differs only in this field, because the
+     * decoded copy may also differ in permitted ways.
+     */
     private static boolean equalsDetects(Slot lost, Object a, Object b, ClassState state) {
         try {
             Constructor<?> constructor = a.getClass().getDeclaredConstructor();

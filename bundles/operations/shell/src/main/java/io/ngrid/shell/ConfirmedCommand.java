@@ -26,7 +26,7 @@ abstract class ConfirmedCommand extends NodeCommand {
         }
     }
 
-    /** Prints a remark about a result, unless it is empty. */
+    /** Warns if consumers already hold elements that the change has affected. */
     static void noteHeld(Output out, ChangeResult result) {
         if (result.held() > 0) {
             out.note(result.heldRemark());

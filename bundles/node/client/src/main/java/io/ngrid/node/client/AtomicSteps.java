@@ -241,7 +241,7 @@ public final class AtomicSteps {
             throw new IllegalStateException("unknown part: " + part);
         }
 
-        /** Such a step would always be a duplicate, and a worker would acknowledge its element without any output. */
+        /** A step that repeats a deduplication key would always be a duplicate, and a worker would acknowledge its element without any output. */
         void rejectRepeatedKeys() {
             Set<List<Object>> keys = new HashSet<>();
             for (Action step : steps) {

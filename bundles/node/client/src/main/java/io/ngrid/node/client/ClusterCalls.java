@@ -295,7 +295,7 @@ public final class ClusterCalls {
         creation.classes.checkLocally();
     }
 
-    /** Creates the queue or map if necessary, for an atomic step, which does not. */
+    /** Creates the queue or map if necessary. An atomic step needs this call, because the step itself creates nothing. */
     public void ensureCreated() {
         if (!creation.classes.isRecordedLocally()) {
             read(sizeQuery);

@@ -102,7 +102,7 @@ final class LazyCreation {
         }
     }
 
-    /** Some queue or map, possibly this one, was deleted or had its settings changed. */
+    /** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
     private synchronized void revalidate() {
         checkedIndex = client.changedIndex();
         created = classes.isRecordedLocally();
@@ -152,7 +152,7 @@ final class LazyCreation {
         }
     }
 
-    /** A future swallows the errors of its callbacks. The queued operations, and all later ones, would wait forever [D5]. */
+    /** Fails the queued operations if the callback throws an error. The future would swallow it, and all operations would wait forever [D5]. */
     private <T> void whenComplete(CompletableFuture<T> call, BiConsumer<T, @Nullable Throwable> callback) {
         var unused = call.whenComplete((result, error) -> {
             try {

@@ -5,7 +5,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Holds back asynchronous operations, in order, from the first that needs the feature level until this node knows it. Thread-safe. */
+/**
+ * Delays an asynchronous operation that depends on the feature level until this node knows that level. Later operations wait too, so that all are
+ * sent in call order. If the level cannot be read, the waiting operations fail as not executed. Thread-safe.
+ */
 final class LevelGate {
     private final GridClient client;
     private final long timeoutNanos;
@@ -20,6 +23,7 @@ final class LevelGate {
         this.timeoutNanos = timeoutNanos;
     }
 
+    /** Sends or queues an operation. The first operation that is queued starts the read of the level. */
     void send(Operation<?, ?> operation, boolean needsLevel) {
         drain.await();
         boolean open;

@@ -23,13 +23,13 @@ import org.slf4j.LoggerFactory;
 public final class PublicationSelectors {
     private static final Logger LOG = LoggerFactory.getLogger(PublicationSelectors.class);
 
-    /** A lagging replica only causes unwanted copies, which is better than stopping its publishers. */
+    /** Limits the wait for a lagging replica. An unknown selector only causes unwanted copies, whereas a longer wait would stop publishers. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final GridClient client;
     private final SelectorCache<Condition> parsed = new SelectorCache<>();
 
-    /** Counts the start of this node and the selectors that it has stored, after each of which its replica may lack one. */
+    /** Counts the events after which the replica may lack a selector: the start of this node, and each selector that this node stores. */
     private final AtomicLong changes = new AtomicLong(1);
 
     private final AtomicLong awaitedChanges = new AtomicLong();
@@ -94,7 +94,10 @@ public final class PublicationSelectors {
         }
     }
 
-    /** Blocks until the replica is current, unless it has been since the node started and last stored a selector. Fails like a read. */
+    /**
+     * Blocks until the replica is current, and fails like a read. Returns immediately if the replica has caught up since this node started and
+     * since it last stored a selector.
+     */
     void catchUp(long timeoutNanos) {
         catchUp(timeoutNanos, Math.min(timeoutNanos, MAX_LAG_NANOS));
     }

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Executes offers with deduplication keys [Q26] and ordering keys [Q27]. */
 record KeyedOffers(Execution execution, QueueExecution queues, int level, long now) {
     /**
-     * The limit on deduplication keys, and separately on elements with an ordering key, in all queues together. From
-     * {@link FeatureLevel#MEMORY_BUDGET}, the leader checks the budget instead [Q33].
+     * The maximum number of deduplication keys in all queues together. The same maximum applies separately to elements with an ordering key.
+     * From {@link FeatureLevel#MEMORY_BUDGET}, the leader's memory budget replaces both limits [Q33].
      */
     static final int MAX_KEYS = 2_000_000;
 
-    /** Part of the state hash. */
+    /** Identifies the expiry of deduplication keys in the state hash, so the value must not change. */
     private static final int KEYS_EXPIRED = 8;
 
     private static final Result FULL = new Result.Offered(Result.Verdict.FULL, 0);
@@ -81,9 +81,10 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
     }
 
     /**
-     * Appends a moved dead letter, which fits, as if it had been redriven [Q23]. Its expiry would drop it silently, because it has no attempts.
+     * Appends a dead letter that was moved to this queue, and exempts it from expiry like a redriven one [Q23]. The move resets its attempts, and an
+     * element that expires without attempts is dropped silently. The caller must have checked the queue's capacity.
      *
-     * @return false, without an effect, below the feature level of this rule
+     * @return false if the cluster is below {@link FeatureLevel#CLIENT_FAILOVER}; nothing is appended then
      */
     boolean addExempt(QueueState queue, Slice body) {
         if (level < FeatureLevel.CLIENT_FAILOVER) {
@@ -101,7 +102,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         return queue != null && key != null && queue.hasDedupKey(key);
     }
 
-    /** Restored elements have new sequences, so their keys get sequence 0. */
+    /** Restores deduplication keys. Each refers to sequence 0, because restored elements do not keep their sequences. */
     Result restore(RestoreAction.AddKeys action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
@@ -123,7 +124,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         return new Result.Done();
     }
 
-    /** Forgets up to {@code limit} keys whose window has ended, and returns their number. */
+    /** Forgets up to {@code limit} deduplication keys whose window has ended, and returns their number. */
     static int expire(Execution execution, QueueState queue, int limit) {
         QueueState after = queue;
         int count = 0;

@@ -14,8 +14,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Converts an operator's text to the bytes of a map key of codec json. The codec's bundle is optional, so its form is
- * repeated here, and a test compares the two. Numbers stay as they are written, because only the key's class knows whether
+ * Converts an operator's text to the bytes of a map key of codec json. The codec's bundle is optional and embeds a separate
+ * Jackson, so this class repeats its canonical form, and a test compares the two.
+ *
+ * <p>Numbers stay as they are written, because only the key's class knows whether
  * 1.0 and 1.00 are the same.
  */
 final class JsonKeys {

@@ -182,7 +182,7 @@ final class QueueService implements QueueOperations {
                     byte[] body = Contents.encode("queue " + queue, settings.codec(), text);
                     DistributedQueue<byte[]> handle = catalog.open(settings);
                     if (options.isEmpty()
-                            && view.status().featureLevel() < FeatureLevel.OFFER_OPTIONS) { // it reports no sequence
+                            && view.status().featureLevel() < FeatureLevel.OFFER_OPTIONS) { // older levels report no sequence
                         return new OfferResult(
                                 handle.offer(body) ? OfferResult.Status.ADDED : OfferResult.Status.FULL, -1);
                     }
@@ -295,7 +295,7 @@ final class QueueService implements QueueOperations {
         });
     }
 
-    /** A temporary queue has no dead letters. Fails if it no longer exists. */
+    /** Whether a queue is temporary, and therefore has no dead letters. Throws if a temporary queue no longer exists. */
     private boolean isTemporary(String queue) {
         if (!Names.isTemporary(queue)) {
             return false;
