@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -30,8 +31,7 @@ final class CallReplay implements AutoCloseable {
 
     private ExecutorService newExecutor() {
         return Executors.newSingleThreadExecutor(task -> {
-            Thread created = new Thread(task, "ngrid-services-replay");
-            created.setDaemon(true);
+            Thread created = Threads.daemon("ngrid-services-replay", task);
             thread = created;
             return created;
         });

@@ -7,6 +7,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.time.Duration;
 import java.util.List;
@@ -76,11 +77,7 @@ public final class GridServices {
         maps = new GridObjects<>(ObjectKind.MAP, proposals, this::refresh, refused);
         problems = new SetupProblems(List.of(queues, topics, maps), nodes.codecs());
         readiness = new Readiness(context, this::refresh, proposals);
-        registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            Thread thread = new Thread(task, "ngrid-services");
-            thread.setDaemon(true);
-            return thread;
-        });
+        registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon("ngrid-services", task));
         registrar.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
         hook = BundleStopHook.register(
                 context,
@@ -91,8 +88,7 @@ public final class GridServices {
 
     /** The node may stop before the listeners are unregistered, and could then no longer delete their subscriptions. */
     private void unsubscribeListeners() {
-        Thread thread = new Thread(() -> subscribers.forEach(TopicConsumer::unsubscribe), "ngrid-services-shutdown");
-        thread.setDaemon(true);
+        Thread thread = Threads.daemon("ngrid-services-shutdown", () -> subscribers.forEach(TopicConsumer::unsubscribe));
         thread.start();
         try {
             thread.join(UNSUBSCRIBE_MILLIS);

@@ -8,6 +8,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Threads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -49,8 +50,7 @@ final class RebindingSubscription implements MapSubscription {
         this.nodes = nodes;
         this.listener = listener;
         this.open = open;
-        this.thread = new Thread(() -> follow(node), "ngrid-services-listener-" + map.name());
-        thread.setDaemon(true);
+        this.thread = Threads.daemon("ngrid-services-listener-" + map.name(), () -> follow(node));
         thread.setContextClassLoader(null);
         open.add(this);
         thread.start();

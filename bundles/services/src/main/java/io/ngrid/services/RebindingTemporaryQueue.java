@@ -4,7 +4,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.api.TemporaryQueue;
-import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,8 +68,7 @@ final class RebindingTemporaryQueue implements TemporaryQueue<Object> {
     }
 
     private void startThread(Runnable body) {
-        Thread thread = new Thread(() -> OutOfMemory.retry(body), "ngrid-services-" + queue.name());
-        thread.setDaemon(true);
+        Thread thread = Threads.repeating("ngrid-services-" + queue.name(), body);
         thread.setContextClassLoader(null);
         thread.start();
     }

@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.callback.Threads;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -87,11 +88,7 @@ public final class Singletons implements ServiceTrackerCustomizer<Object, Single
     private void close(Predicate<SingletonService> selected) {
         List<CompletableFuture<Void>> closing = services.stream()
                 .filter(selected)
-                .map(service -> CompletableFuture.runAsync(service::close, task -> {
-                    Thread thread = new Thread(task, "ngrid-services-singleton-stop");
-                    thread.setDaemon(true);
-                    thread.start();
-                }))
+                .map(service -> CompletableFuture.runAsync(service::close, task -> Threads.daemon("ngrid-services-singleton-stop", task).start()))
                 .toList();
         closing.forEach(CompletableFuture::join);
     }

@@ -9,6 +9,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Threads;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -72,8 +73,7 @@ final class TopicConsumer implements QueueConsumer {
         this.source = source;
         this.report = grid.newReport();
         this.late = late;
-        this.thread = new Thread(this::run, "ngrid-services-subscription-" + topic.name());
-        thread.setDaemon(true);
+        this.thread = Threads.daemon("ngrid-services-subscription-" + topic.name(), this::run);
         thread.setContextClassLoader(listener.getClass().getClassLoader());
     }
 

@@ -5,6 +5,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.NotFoundException;
+import io.ngrid.spi.callback.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,11 +67,7 @@ final class Searches implements AutoCloseable {
     private static ExecutorService pool(String prefix) {
         AtomicInteger number = new AtomicInteger();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, prefix + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon(prefix + number.incrementAndGet(), task));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.callback.Threads;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -46,8 +47,7 @@ final class LockRuntime {
     }
 
     Thread thread(String name, Runnable body) {
-        Thread thread = new Thread(null, body, "ngrid-" + node + "-" + name, 0, false);
-        thread.setDaemon(true);
+        Thread thread = Threads.daemon("ngrid-" + node + "-" + name, body);
         thread.setContextClassLoader(LockRuntime.class.getClassLoader());
         return thread;
     }

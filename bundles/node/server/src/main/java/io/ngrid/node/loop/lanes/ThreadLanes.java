@@ -2,6 +2,7 @@ package io.ngrid.node.loop.lanes;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
@@ -63,8 +64,7 @@ public final class ThreadLanes implements Lanes {
         ThreadLane(String name, Tick tick, Consumer<Throwable> failed) {
             this.tick = tick;
             this.failed = failed;
-            this.thread = new Thread(this, name);
-            thread.setDaemon(true);
+            this.thread = Threads.daemon(name, this);
             Uninterruptibly.load();
         }
 
