@@ -12,6 +12,7 @@ public final class Threads {
 
     static {
         OutOfMemory.load();
+        Uninterruptibly.load();
     }
 
     private Threads() {}
@@ -51,18 +52,10 @@ public final class Threads {
     /** Waits up to one second in total. Skips the current thread and preserves its interrupt flag. */
     public static void join(Iterable<Thread> threads) {
         long deadline = System.nanoTime() + GRACE_NANOS;
-        boolean interrupted = false;
         for (Thread thread : threads) {
-            while (thread != Thread.currentThread() && thread.isAlive() && deadline - System.nanoTime() > 0) {
-                try {
-                    TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
+            if (thread != Thread.currentThread()) {
+                Uninterruptibly.join(thread, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -145,7 +145,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
      */
     public static Value<Long> size(long min, long max) {
         return new Value<>(
-                "a whole number of bytes from " + range(min, max) + ", or one with a unit, as in 64MB", text -> {
+                sizes("bytes", min, max), text -> {
                     long size = readSize(text);
                     return require(size >= min && size <= max, size);
                 });
@@ -160,7 +160,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     public static Value<Long> rate(long min) {
         Value<Long> size = size(min, Long.MAX_VALUE);
         return new Value<>(
-                size.allowed().replace(" of bytes", " of bytes per second"),
+                sizes("bytes per second", min, Long.MAX_VALUE),
                 text -> text.equals("0") ? 0L : size.reader().apply(text.replaceFirst("(?i)\\s*/\\s*s$", "")));
     }
 
@@ -254,7 +254,9 @@ public record Value<T>(String allowed, Function<String, T> reader) {
         return measure;
     }
 
-    private static String range(long min, long max) {
+    private static String sizes(String unit, long min, long max) { return "a whole number of " + unit + " from " + range(min, max) + ", or one with a unit, as in 64MB"; }
+
+private static String range(long min, long max) {
         return max == Long.MAX_VALUE ? "" + min : min + " to " + max;
     }
 

@@ -9,6 +9,7 @@ import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.PolicyHolder;
@@ -199,6 +200,6 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
         for (ServerConnection connection : open) {
             var unused = connection.finished().thenRun(remaining::countDown);
         }
-        ServerThreads.await(CLOSE_TIMEOUT, nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));
+        Uninterruptibly.until(System.nanoTime() + CLOSE_TIMEOUT.toNanos(), nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));
     }
 }

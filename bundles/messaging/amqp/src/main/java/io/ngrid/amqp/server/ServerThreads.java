@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.ngrid.spi.callback.Threads;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -38,35 +39,9 @@ final class ServerThreads {
     void join(Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         for (Thread thread : threads) {
-            await(Duration.ofNanos(deadline - System.nanoTime()), nanos -> {
-                TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
-                return !thread.isAlive();
-            });
-            if (thread.isAlive()) {
+            if (!Uninterruptibly.join(thread, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 LOG.warn("The AMQP server has closed, but its thread {} is still running", thread.getName());
             }
-        }
-    }
-
-    /** A wait for some nanoseconds, which returns whether it has succeeded. */
-    interface Wait {
-        boolean isOver(long nanos) throws InterruptedException;
-    }
-
-    /** Waits in spite of interrupts, and preserves the interrupt flag. */
-    static void await(Duration limit, Wait wait) {
-        long deadline = System.nanoTime() + limit.toNanos();
-        boolean interrupted = false;
-        boolean over = false;
-        while (!over && deadline - System.nanoTime() > 0) {
-            try {
-                over = wait.isOver(deadline - System.nanoTime());
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.node.osgi;
 
+import io.ngrid.spi.callback.Threads;
 import java.util.Collections;
 import java.util.Dictionary;
 import java.util.Map;
@@ -32,11 +33,7 @@ public final class NodeComponent implements ManagedService {
 
     /** Starting a node is slow, and Configuration Admin delivers to all bundles on a single thread. */
     private final ThreadPoolExecutor executor =
-            new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                Thread thread = new Thread(task, "ngrid-configuration");
-                thread.setDaemon(true);
-                return thread;
-            });
+            new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon("ngrid-configuration", task));
 
     private final NodeRunner node;
 
