@@ -120,7 +120,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (args.length > 0
                 && args[0] instanceof Collection<?> items
                 && Collection.class.isAssignableFrom(method.getParameterTypes()[0])) {
-            // The caller may reuse it while the call waits for a node. Like a node, the copy rejects null elements.
+            // The caller may reuse its collection while the call waits for a node. The copy rejects null elements,
+            // as a node does.
             args[0] = List.copyOf(items);
         }
         long timeout = timeoutNanos(method, policy, args);
@@ -135,13 +136,14 @@ final class RetryingInvocationHandler implements InvocationHandler {
 
             @Override
             public @Nullable Object result(@Nullable Object value, NGridNode node) {
-                // The other calls that return deliveries return those of the caller.
+                // A call without a codec returns only deliveries that the caller passed in, which are already
+                // wrapped.
                 return policy.needsCodec() ? wrapDeliveries(value, node) : value;
             }
         };
         AsyncCall call = new AsyncCall(nodes, body, timeout);
         if (changesData(method)) {
-            target.writes().add(call.result()); // it may reach a node only after its caller has failed
+            target.writes().add(call.result()); // the write may reach a node after its caller has failed
         }
         nodes.submit(call, null);
         return call.result();
@@ -240,7 +242,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
         }
         MapListener<Object, Object> listener = (MapListener<Object, Object>) Objects.requireNonNull(args[0]);
         MapSubscription subscription = new RebindingSubscription(first, node, target, nodes, listener, subscriptions);
-        if (released) { // while the listener was being added
+        if (released) { // the service was released while the listener was being added
             subscription.close();
         }
         return subscription;
@@ -253,13 +255,13 @@ final class RetryingInvocationHandler implements InvocationHandler {
         } else if (result instanceof TemporaryQueue<?> queue) {
             wrapped = topicSubscriptions().temporary(queue, node);
         }
-        if (released && wrapped != result) { // while it was subscribing
+        if (released && wrapped != result) { // the service was released during the subscription
             release();
         }
         return wrapped;
     }
 
-    /** Only for the proxy of a topic. */
+    /** Returns the subscriptions that were made through this proxy, which must represent a topic. */
     synchronized TopicSubscriptions topicSubscriptions() {
         TopicSubscriptions current = topicSubscriptions;
         if (current == null) {

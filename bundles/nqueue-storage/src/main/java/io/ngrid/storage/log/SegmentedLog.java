@@ -265,8 +265,9 @@ public final class SegmentedLog implements ChangeLog {
     public record Location(LogSegment segment, long offset) {}
 
     /**
-     * Locates a committed entry that no published checkpoint covers. Returns null if it has not been flushed, or was not
-     * written under bulk load: sharing its segment would then only replace a copy by the zero-filling of a new one.
+     * Locates a committed entry that no published checkpoint covers, so that a checkpoint can share its segment.
+     * Returns null if the entry is not flushed. Also returns null unless it was written under bulk load, because
+     * zero-filling a new segment would then cost as much as the copy that sharing avoids.
      */
     public @Nullable Location locate(long index) {
         if (index > flushedIndex) {

@@ -253,7 +253,7 @@ public final class ClusterCalls {
         return writeInternal(client, action, nanos, false, mapping);
     }
 
-    /** @param withNext see {@link GridClient#writeWithNext} */
+    /** An internal write that can wait for this node's next call, as in {@link GridClient#writeWithNext}. */
     public static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
             GridClient client, Action action, long nanos, boolean withNext, Function<WriteResult, T> mapping) {
         Operation<WriteResult, T> operation =
@@ -416,7 +416,7 @@ public final class ClusterCalls {
             throw new InterruptedException("interrupted before it was sent");
         }
         start(operation);
-        // the wait itself, plus one proposal at its start and one at its end
+        // The limit covers the wait, one proposal at its start, and one at its end.
         long nanos = Math.max(0, waitNanos) + 2 * timeoutNanos;
         try {
             return await(operation, nanos);

@@ -272,8 +272,8 @@ final class QueueExecution implements QueueAction.Handler {
             return queue;
         }
         Held held = queue.held();
-        // Several elements that need the room of held ones are added one by one, so that they displace each other
-        // first.
+        // Only a single element may evict delayed or in-flight ones. A larger offer is then added one element at a
+        // time, so that its own elements are dropped first.
         boolean evicts = count == 1 && dropsHeld(queue);
         int kept = evicts ? 0 : level < FeatureLevel.BLOCKED_ELEMENTS ? held.all() : held.timed();
         if (queue.settings().fullPolicy() == FullPolicy.REJECT
@@ -284,7 +284,8 @@ final class QueueExecution implements QueueAction.Handler {
         Execution.Savepoint savepoint = execution.savepoint();
         QueueState rest = queue;
         for (long drops = 0; rest != null && !rest.hasRoom(count, bytes); drops++) {
-            // The bytes of timed elements have no counter. Scan them only once the drops have cost as much.
+            // The size of timed elements has no counter, and needs a scan. The scan is postponed until the drops
+            // have cost as much as it would.
             boolean cannotFit = !evicts && drops == held.timed() && !queue.hasRoomWithOnlyTimed(bytes);
             rest = cannotFit ? null : dropOldest(rest, Math.max(1, count - rest.room()), evicts);
         }
@@ -294,12 +295,18 @@ final class QueueExecution implements QueueAction.Handler {
         return rest;
     }
 
-    /** Whether delayed elements and those in flight are dropped once no other is left, so that the newest never are [Q37]. */
+    /**
+     * Whether the queue drops delayed and in-flight elements when it has no others, so that it always accepts a new
+     * element [Q37].
+     */
     private boolean dropsHeld(QueueState queue) {
         return level >= FeatureLevel.CLIENT_FAILOVER && queue.isTemporary();
     }
 
-    /** Makes a temporary queue smaller that has exceeded its share [Q37]. The leader repeats this for as long as it is necessary. */
+    /**
+     * Drops elements of a temporary queue that exceeds its share [Q37]. The leader repeats this action until the
+     * queue fits.
+     */
     Result shrink(QueueState queue) {
         if (!dropsHeld(queue)) {
             return clear(queue);
@@ -314,8 +321,9 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     /**
-     * Drops up to {@code max} of the oldest elements that are ready or wait only for their key [Q3], or else a held one if it evicts.
-     * Returns null if there is none.
+     * Drops up to {@code max} of the oldest elements that are ready or wait only for their key [Q3]. If there are
+     * none and {@code evicts} is set, drops one delayed or in-flight element. Returns null if nothing can be
+     * dropped.
      */
     private @Nullable QueueState dropOldest(QueueState queue, long max, boolean evicts) {
         long ready = queue.readyFrom(0);

@@ -195,8 +195,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             throw new IllegalArgumentException(
                     "no elements for " + id + ": an operation with an ID must offer at least one element");
         }
-        // It cannot carry unmatched selectors: a retry must have the same form, whichever subscriptions its node knows
-        // [Q18].
+        // This write lists no unmatched selectors, because a retry must have the same form whichever subscriptions
+        // its node knows [Q18].
         return calls.write(new CompositeAction.Idempotent(
                         id.producer(), id.sequence(), new QueueAction.Offer(name, bodies)))
                 .flag();
@@ -226,7 +226,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return OptionActions.result(calls.write(selected(offerWith(element, options, calls.level()))));
     }
 
-    /** An older leader would wake an element that is too large for the free capacity again and again. */
+    /**
+     * This call needs a feature level, because an older leader would repeatedly wake an offer that is too large for
+     * the free capacity.
+     */
     @Override
     public OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException {
         int level = calls.levelInterruptibly();
@@ -299,7 +302,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return added(calls.write(selected(plainOffer)));
     }
 
-    /** A plain publication with unmatched selectors has the result of an offer with options. It is never full or a duplicate. */
+    /**
+     * Returns whether an offer added its element. A publication that lists unmatched selectors has the result type
+     * of an offer with options, but is never full or a duplicate.
+     */
     private static boolean added(WriteResult response) {
         return response.result() instanceof Result.Offered
                 || response.result() instanceof Result.OfferedEach
@@ -476,8 +482,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         checkNotSelf(target, "a queue cannot be drained into itself");
         long available = max <= 0 ? 0 : drainable();
         int initialSize = (int) Math.min(Math.max(0, max), available);
-        // A small drain is usually one atomic poll. The bounds of the ready elements would exclude those that wait for
-        // their key.
+        // A small drain is usually one atomic poll. Polls also drain a queue in which elements wait for their key,
+        // because the range of the ready elements excludes those.
         if (initialSize <= QueueDrain.BATCH || (hasDrainable() && sizeAsLong() < available)) {
             return initialSize == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(initialSize);
         }
@@ -510,7 +516,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                         : deadLetters.store(batch.undecodable(), List.of()).join());
     }
 
-    /** Also detects another handle to the same queue. */
+    /** Rejects a collection that is this handle, or another handle to the same queue. */
     private void checkNotSelf(Collection<?> elements, String message) {
         if (elements instanceof ClusterQueue<?> other && other.name.equals(name) && other.client.isSameNode(client)) {
             throw new IllegalArgumentException(message);
@@ -683,7 +689,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         }
     }
 
-    /** The exception is application code too, and its failure must not lose a polled element. */
+    /**
+     * Returns the message of an exception. Its getter is application code, whose failure must not lose a polled
+     * element.
+     */
     private static @Nullable String messageOf(Throwable thrown) {
         try {
             return thrown.getMessage();

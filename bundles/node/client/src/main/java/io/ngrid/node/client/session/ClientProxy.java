@@ -108,7 +108,7 @@ public final class ClientProxy {
     public void submit(PendingCall<?> call, long nowNanos) {
         now = nowNanos;
         call.id = ++lastId;
-        // A renewal changes nothing that another write depends on, and its lock could end while it waits behind a
+        // A lock renewal may overtake other writes, because none depends on it, and the lock could expire behind a
         // backlog [R7].
         boolean renews = call instanceof PendingWrite write && write.action instanceof LockAction.Renew;
         call.arrival = renews ? Long.MIN_VALUE + call.id : ++lastArrival;
@@ -201,7 +201,8 @@ public final class ClientProxy {
         }
         completer.renewOrphans(now);
         handshake.send(writes.session(), now);
-        // No write is in flight before the session is open: after a lost Open it would get "session unknown".
+        // Writes are sent only in an open session, because after a lost Open the leader would not know their
+        // session.
         if (handshake.isOpen()) {
             writes.resendAll(connection.generation());
         }
@@ -416,7 +417,7 @@ public final class ClientProxy {
         if (kept < bodies.size()
                 && write.action instanceof DeliveryAction.Leasing receive
                 && result instanceof Result.Received received) {
-            // These precede the caller's next receive, which therefore continues in order.
+            // The releases precede the caller's next receive, which therefore gets the elements in order.
             AbandonedReceives.releases(receive.queue(), received.range(kept, bodies.size()), now)
                     .forEach(release -> submit(release, now));
             completeOrWait(

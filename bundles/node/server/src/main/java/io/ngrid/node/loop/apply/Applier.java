@@ -19,7 +19,10 @@ import java.util.List;
  * it without locking.
  */
 public final class Applier {
-    /** Publications can reach this within the batches in flight, because each adds its body to many queues [Q36]. */
+    /**
+     * The limit on element bodies in memory. The batches in flight can reach it, because each publication adds its
+     * body to many queues [Q36].
+     */
     static final long MAX_BODIES_BYTES = ApplyScheduler.MAX_BODIES_IN_MEMORY + 2 * ApplyScheduler.MAX_IN_FLIGHT_BYTES;
 
     /** Notified of each batch, on the thread that applied it. */
@@ -60,7 +63,7 @@ public final class Applier {
     /** Whether a batch was started but not finished, so the body store may be ahead of the state. Guarded by this. */
     private boolean partiallyApplied;
 
-    /** Whether the last batch was not applied completely. Guarded by this. */
+    /** Whether the last batch stopped early at the memory limit for bodies. Guarded by this. */
     private boolean cutShort;
 
     public Applier(GridState state, Bodies bodies, Listener listener) {

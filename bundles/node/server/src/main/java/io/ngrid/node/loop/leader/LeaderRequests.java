@@ -370,7 +370,7 @@ public final class LeaderRequests {
         wakes.dispatch(state, now);
     }
 
-    /** This is not a caller's write, so it does not need a write quorum [R2]. */
+    /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
     private void closeExpiredSessions(long now) {
         for (UUID session : sessions.pollExpired(state, now)) {
             proposals.add(Proposal.internal(session, CommandCodec.encode(new Command.CloseSession(session))));

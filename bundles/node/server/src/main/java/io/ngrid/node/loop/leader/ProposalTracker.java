@@ -139,7 +139,10 @@ final class ProposalTracker {
         }
     }
 
-    /** Without a write quorum, proposals may stay unanswered indefinitely. They must not keep reads out. */
+    /**
+     * Releases the admission capacity of unanswered proposals. Without a write quorum they may stay unanswered
+     * indefinitely, and would otherwise block reads.
+     */
     void releaseCapacity() {
         batch.forEach(limiter::release);
         appended.forEach(limiter::release);
