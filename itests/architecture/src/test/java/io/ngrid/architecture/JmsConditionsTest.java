@@ -1,5 +1,6 @@
 package io.ngrid.architecture;
 
+import io.ngrid.testkit.Observes;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -95,7 +96,8 @@ class JmsConditionsTest {
     }
 
     @Test
-    void messagesThatNoSelectorMatches() {
+    @Observes(findings = "not-selected")
+void messagesThatNoSelectorMatches() {
         Queue orders = jms.createQueue("orders");
         Queue grouped = jms.createQueue("grouped");
         jms.createProducer()

@@ -1,5 +1,6 @@
 package io.ngrid.architecture;
 
+import io.ngrid.testkit.Observes;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -87,7 +88,8 @@ class MigrationConditionsTest {
     }
 
     @Test
-    void nodesWithDifferentPolicies() throws IOException {
+    @Observes(findings = "policies-differ")
+void nodesWithDifferentPolicies() throws IOException {
         WatchedNode first = start(1, 2);
         WatchedNode second = start(2, 2);
         serve(first, Map.of("orders.*", Map.of("element.ttl", "1h")));
@@ -101,7 +103,8 @@ class MigrationConditionsTest {
     }
 
     @Test
-    void namesOfOtherBrokers() throws IOException {
+    @Observes(findings = {"foreign-address", "virtual-topic-unsubscribed"})
+void namesOfOtherBrokers() throws IOException {
         WatchedNode node = start(1, 1);
         JMSContext jms = connect(serve(node, Map.of()));
         QueueOperations queues = node.management.queues(OPERATOR);
@@ -185,7 +188,8 @@ class MigrationConditionsTest {
     }
 
     @Test
-    void deadLettersAreLimitedByThePolicyOfTheirQueue() throws IOException {
+    @Observes(findings = "policy-ignored")
+void deadLettersAreLimitedByThePolicyOfTheirQueue() throws IOException {
         WatchedNode node = start(1, 1);
         JMSContext jms = connect(serve(node, Map.of("*.dlq", Map.of("capacity", "2"))));
         for (int i = 0; i < 5; i++) {

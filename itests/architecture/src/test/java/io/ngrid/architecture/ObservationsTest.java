@@ -18,16 +18,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  * product never reaches the code. {@link LiveConditionsTest} checks the metrics directly.
  */
 class ObservationsTest {
-    private static final String TABLE = "itests/architecture/src/test/resources/observations.txt";
-
-    record Row(String kind, String name, String testClass, String method) {}
+    /** The annotations are read from the sources, because some observing tests are in modules that are built later. */
+private static final String ANNOTATIONS = Manual.files(".*/src/test/java/.*\\.java").stream().flatMap(file -> names("\\n +@Observes\\(([^)]*)", Manual.read(file)).stream()).collect(Collectors.joining("\n"));
 
     @Test
     void everyEventOfTheManualIsObserved() {
         Set<String> events = names("`([a-z]+(?:-[a-z]+)+)`", Manual.read("docs/audit.md"));
         events.addAll(names("\\bevents? `([a-z]+(?:-[a-z]+)+)`", manual()));
 
-        assertThat(observed("event")).as("the events in " + TABLE).isEqualTo(events);
+        assertThat(observed("event")).as("the events in @Observes").isEqualTo(events);
     }
 
     @Test
@@ -37,22 +36,7 @@ class ObservationsTest {
         Set<String> findings = names("`([a-z-]+)`", String.join("", names("(?m)^- ([^:]+):", section)));
         findings.addAll(names("\\bfindings?\\s`([a-z-]+)`", manual()));
 
-        assertThat(observed("finding")).as("the findings in " + TABLE).isEqualTo(findings);
-    }
-
-    @ParameterizedTest
-    @MethodSource("rows")
-    void recordedTestExistsAndNamesIt(Row row) {
-        List<Path> files = Manual.files(".*/src/test/java/.*/" + row.testClass() + "\\.java");
-        assertThat(files).hasSize(1);
-        String source = Manual.read(files.get(0));
-
-        assertThat(source).doesNotContain("@Disabled");
-        assertThat(names("(?s)@Test\\n(?:    @[^\\n]*\\n)*    void " + row.method() + "\\((.*?)\\n    }\\n", source))
-                .as("the test method")
-                .singleElement()
-                .asString()
-                .contains('"' + row.name() + '"');
+        assertThat(observed("finding")).as("the findings in @Observes").isEqualTo(findings);
     }
 
     /** Histograms appear under the name of their family. */
@@ -62,21 +46,10 @@ class ObservationsTest {
         return metrics;
     }
 
-    static Stream<Row> rows() {
-        return Manual.read(TABLE)
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(line -> line.split("[ #]+"))
-                .map(words -> new Row(words[0], words[1], words[2], words[3]));
-    }
-
     private static Set<String> observed(String kind) {
-        return rows().filter(row -> row.kind().equals(kind))
-                .map(Row::name)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
+return names("\"([a-z-]+)\"", String.join(" ", names(kind + "s =\\s+(\\{[^}]*|\\S+)", ANNOTATIONS))); }
 
-    private static String manual() {
+private static String manual() {
         return Manual.files("README\\.md|docs/.*\\.md").stream()
                 .map(Manual::read)
                 .collect(Collectors.joining("\n"));

@@ -1,5 +1,6 @@
 package io.ngrid.felix;
 
+import io.ngrid.testkit.Observes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -100,7 +101,8 @@ class ApplicationSetupIT {
 
     @Test
     @SuppressWarnings("unchecked")
-    void aMissingQueueAndAFieldInjectionAreReportedUntilTheirCausesEnd() throws Exception {
+    @Observes(findings = {"no-queue", "queue-not-injected"})
+void aMissingQueueAndAFieldInjectionAreReportedUntilTheirCausesEnd() throws Exception {
         Bundle shop = container.install(shopBundle());
         Class<?> type = shop.loadClass("io.ngrid.api.QueueListener");
         CompletableFuture<Object> handled = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.ngrid.felix;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -55,7 +56,8 @@ class EtcFilesIT {
 
     @Test
     @Tag("slow") // problems are reported after ten seconds
-    void nodeReportsIgnoredFilesAndMissingCodecsUntilTheirCausesEnd() throws Exception {
+    @Observes(findings = {"file-refused", "file-differs", "file-ignored", "codec-missing", "listener-refused"})
+void nodeReportsIgnoredFilesAndMissingCodecsUntilTheirCausesEnd() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {
             container.configure("io.ngrid.node", node("present"));
             container.configure("io.ngrid.queue.dotted", Map.of("name", "a"));

@@ -1,5 +1,6 @@
 package io.ngrid.felix;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -69,7 +70,8 @@ class LateQuorumIT {
     }
 
     @Test
-    void onlyComponentsThatLackedTheQuorumAreActivatedAgain() throws Exception {
+    @Observes(findings = "component-failed")
+void onlyComponentsThatLackedTheQuorumAreActivatedAgain() throws Exception {
         try (TestCluster nodes = new TestCluster(directory, 2, NGridNodes::start)
                 .with(config -> config.electionTimeout(Timeouts.SHORT_ELECTION))) {
             container.configure(

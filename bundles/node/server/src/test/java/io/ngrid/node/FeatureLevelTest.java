@@ -1,5 +1,6 @@
 package io.ngrid.node;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -191,7 +192,8 @@ class FeatureLevelTest {
     }
 
     @Test
-    void raisesLevelAfterLastUpgradeAndThenRejectsOlderVersions() throws Exception {
+    @Observes(events = "level-raised")
+void raisesLevelAfterLastUpgradeAndThenRejectsOlderVersions() throws Exception {
         for (int number = 1; number <= 3; number++) {
             start(number, OLD);
         }

@@ -1,5 +1,6 @@
 package io.ngrid.metrics;
 
+import io.ngrid.testkit.Observes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -63,7 +64,8 @@ class PlantedConditionsTest {
     }
 
     @Test
-    void stuckQueues() throws Exception {
+    @Observes(findings = {"no-consumer", "handler-hung", "key-blocked", "retrying", "stalled"})
+void stuckQueues() throws Exception {
         watch(start("node-1", directory, "" + Ports.free(1)[0]));
         eventually().until(() -> node.canServe() && monitoring.status().featureLevel() >= 10);
         queue("reminders").offerDelayed("tomorrow", Duration.ofDays(1));
@@ -119,7 +121,8 @@ class PlantedConditionsTest {
     }
 
     @Test
-    void pausingPeerAndRepeatedElections() throws Exception {
+    @Observes(findings = {"node-slow", "elections"})
+void pausingPeerAndRepeatedElections() throws Exception {
         int[] ports = Ports.free(2);
         startPeer(ports);
         watch(start("node-1", directory, "" + ports[0], "" + ports[1]));

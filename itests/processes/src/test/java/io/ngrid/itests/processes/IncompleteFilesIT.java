@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import io.ngrid.testkit.Observes;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,8 @@ class IncompleteFilesIT {
     private ShopContainer node;
 
     @Test
-    void changeNothingWhileTheNodeRunsOrAfterARestart() throws IOException {
+    @Observes(findings = "file-ambiguous")
+void changeNothingWhileTheNodeRunsOrAfterARestart() throws IOException {
         node = new ShopContainer(karafs.stock("node-2"));
         String complete = "port = 0\noperation.timeout = 2m\nnode.id = node-2\ndata.directory = ${karaf.base}/volume\n";
         Files.writeString(node.file("etc/" + NODE), complete);

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.destination;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -161,7 +162,8 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
     }
 
     @Test
-    void onlyAnOperatorsDeletionKeepsClientsFromRecreatingASubscription() throws Exception {
+    @Observes(findings = "access-not-strict")
+void onlyAnOperatorsDeletionKeepsClientsFromRecreatingASubscription() throws Exception {
         AmqpServer strict = extraServer(node(1), config -> config.strictAccess(true));
         Session session = connect(url(strict), "admin", null).createSession();
         Topic topic = session.createTopic("barred");

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.links;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.AmqpCluster;
@@ -42,7 +43,8 @@ class LaggingSubscriberTest extends LinksFixture {
     }
 
     @Test
-    void theNextMessageAMetricAndAFindingReportTheGap() throws Exception {
+    @Observes(findings = "messages-missed")
+void theNextMessageAMetricAndAFindingReportTheGap() throws Exception {
         Session session = session(Session.SESSION_TRANSACTED, NO_PREFETCH);
         MessageConsumer consumer = subscribe(session);
         long before = health().missedMessages();

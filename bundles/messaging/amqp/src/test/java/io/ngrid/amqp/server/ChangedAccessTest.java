@@ -1,5 +1,6 @@
 package io.ngrid.amqp.server;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -123,7 +124,8 @@ class ChangedAccessTest {
     }
 
     @Test
-    void repeatedFailedLoginsRaiseAFinding() {
+    @Observes(findings = "logins-failing")
+void repeatedFailedLoginsRaiseAFinding() {
         for (int i = 0; i < LoginFailures.REPEATED; i++) {
             assertThat(findings()).isEmpty();
             assertThatThrownBy(() -> session("nobody")).isInstanceOf(JMSException.class);
@@ -172,7 +174,8 @@ class ChangedAccessTest {
     }
 
     @Test
-    void anOutageOfTheRealmClosesNothingAndAFailoverClientOutlastsIt() throws Exception {
+    @Observes(findings = "realm-unavailable")
+void anOutageOfTheRealmClosesNothingAndAFailoverClientOutlastsIt() throws Exception {
         Session session = session("ann");
         realmIsDown = true;
         int before = checks.get();

@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -63,7 +64,8 @@ class ManagementServiceTest {
     }
 
     @Test
-    void operatorFindsReadsAndRetriesOneDeadLetter() throws InterruptedException {
+    @Observes(findings = "dead-letters")
+void operatorFindsReadsAndRetriesOneDeadLetter() throws InterruptedException {
         DistributedQueue<Order> orders =
                 node.queue("orders", Codecs.<Order>kryo(getClass().getClassLoader(), Order.class));
         orders.addAll(List.of(new Order("a"), new Order("b")));

@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -108,7 +109,8 @@ class MapConditionsTest {
 
     @Test
     @Tag("slow")
-    void aFailingListenerIsReportedOnEveryNodeUntilItRecoversOrIsClosed() {
+    @Observes(findings = "listener-failing")
+void aFailingListenerIsReportedOnEveryNodeUntilItRecoversOrIsClosed() {
         AtomicBoolean broken = new AtomicBoolean(true);
         listen("recovers", broken);
         MapSubscription closed = listen("closed", new AtomicBoolean(true));

@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -212,7 +213,8 @@ class SearchTest {
     }
 
     @Test
-    void retriesOneCauseAndSkipsADeadLetterThatDiedAgain() throws InterruptedException {
+    @Observes(events = "search-retry")
+void retriesOneCauseAndSkipsADeadLetterThatDiedAgain() throws InterruptedException {
         DistributedQueue<String> queue = node.queue("causes", Codecs.string());
         for (String reason : List.of("no customer 17", "timeout", "no customer 4711", "no customer 5")) {
             queue.offer("secret");
@@ -244,7 +246,8 @@ class SearchTest {
     }
 
     @Test
-    void deleteSkipsElementsThatWereDeliveredPurgedOrUnblockedByOthers() throws InterruptedException {
+    @Observes(events = "search-delete")
+void deleteSkipsElementsThatWereDeliveredPurgedOrUnblockedByOthers() throws InterruptedException {
         DistributedQueue<String> queue = node.queue("changed", Codecs.string());
         queue.offer("head", OfferOptions.NONE.withOrderingKey("k"));
         queue.addAll(List.of("x held", "x failed", "x same"));
@@ -296,7 +299,8 @@ class SearchTest {
     }
 
     @Test
-    void moveFillsTheTargetAndReportsTheRest() {
+    @Observes(events = "search-move")
+void moveFillsTheTargetAndReportsTheRest() {
         DistributedQueue<String> source = node.queue("many", Codecs.string());
         source.addAll(numbers(20));
         queues.create("small", Map.of("codec", "string", "capacity", "7"));

@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -135,7 +136,8 @@ class TopicManagementTest {
     }
 
     @Test
-    void aQueueCanJoinAndLeaveATopic() {
+    @Observes(findings = "no-topic")
+void aQueueCanJoinAndLeaveATopic() {
         queues.create("mail", Map.of("topic", "misspelt"));
         assertThat(findings("no-topic")).extracting(Finding::name).containsExactly("mail");
         queues.set("mail", Map.of("topic", "orders"));
@@ -160,7 +162,8 @@ class TopicManagementTest {
     }
 
     @Test
-    void namesTheSubscriptionsThatRefusePublications() throws InterruptedException {
+    @Observes(findings = "subscription-full")
+void namesTheSubscriptionsThatRefusePublications() throws InterruptedException {
         String body = "x".repeat(400);
         topics.subscribe("orders", "bytes", Map.of("capacity.bytes", "1000"));
         topics.subscribe("orders", "count", Map.of("capacity", "2"));
