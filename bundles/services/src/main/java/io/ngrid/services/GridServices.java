@@ -77,7 +77,8 @@ public final class GridServices {
         maps = new GridObjects<>(ObjectKind.MAP, proposals, this::refresh, refused);
         problems = new SetupProblems(List.of(queues, topics, maps), nodes.codecs());
         readiness = new Readiness(context, this::refresh, proposals);
-        registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon("ngrid-services", task));
+        registrar = new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon("ngrid-services", task));
         registrar.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
         hook = BundleStopHook.register(
                 context,
@@ -88,7 +89,8 @@ public final class GridServices {
 
     /** The node may stop before the listeners are unregistered, and could then no longer delete their subscriptions. */
     private void unsubscribeListeners() {
-        Thread thread = Threads.daemon("ngrid-services-shutdown", () -> subscribers.forEach(TopicConsumer::unsubscribe));
+        Thread thread =
+                Threads.daemon("ngrid-services-shutdown", () -> subscribers.forEach(TopicConsumer::unsubscribe));
         thread.start();
         try {
             thread.join(UNSUBSCRIBE_MILLIS);

@@ -88,7 +88,10 @@ public final class Singletons implements ServiceTrackerCustomizer<Object, Single
     private void close(Predicate<SingletonService> selected) {
         List<CompletableFuture<Void>> closing = services.stream()
                 .filter(selected)
-                .map(service -> CompletableFuture.runAsync(service::close, task -> Threads.daemon("ngrid-services-singleton-stop", task).start()))
+                .map(service -> CompletableFuture.runAsync(
+                        service::close,
+                        task -> Threads.daemon("ngrid-services-singleton-stop", task)
+                                .start()))
                 .toList();
         closing.forEach(CompletableFuture::join);
     }

@@ -137,14 +137,16 @@ class RefusalTest {
         StorageId one = storage();
         TestTransport a = start(TestTransport.named("node-1")
                 .member(cluster(), one, member("node-1", one), member("node-2", storage())));
-        LocalIdentity provisional = TestPeers.inCluster(storage(), cluster(), List.of(member("node-2", storage())), true);
+        LocalIdentity provisional =
+                TestPeers.inCluster(storage(), cluster(), List.of(member("node-2", storage())), true);
         TestTransport b =
                 start(TestTransport.named("node-2").identity(provisional).peer(a.port()));
         List<Refusal> reported = awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
         assertThat(reported.get(1).voters()).contains(b.id);
         assertThat(reported.get(0).message()).contains("(provisional)");
 
-        b.identity = TestPeers.withoutCluster(a.identity.voters().get(1).storage()); // as in [M1], except for the storage ID
+        b.identity =
+                TestPeers.withoutCluster(a.identity.voters().get(1).storage()); // as in [M1], except for the storage ID
         b.transport.reconnect();
 
         await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));

@@ -1,6 +1,5 @@
 package io.ngrid.architecture;
 
-import io.ngrid.testkit.Observes;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -18,6 +17,7 @@ import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSConsumer;
@@ -97,7 +97,7 @@ class JmsConditionsTest {
 
     @Test
     @Observes(findings = "not-selected")
-void messagesThatNoSelectorMatches() {
+    void messagesThatNoSelectorMatches() {
         Queue orders = jms.createQueue("orders");
         Queue grouped = jms.createQueue("grouped");
         jms.createProducer()

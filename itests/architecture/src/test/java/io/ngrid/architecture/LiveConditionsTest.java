@@ -1,6 +1,5 @@
 package io.ngrid.architecture;
 
-import io.ngrid.testkit.Observes;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +29,7 @@ import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -69,8 +69,10 @@ class LiveConditionsTest {
     }
 
     @Test
-    @Observes(events = {"node-started", "node-lost", "node-returned", "quorum-lost", "quorum-restored"}, findings = {"forming", "no-leader", "node-unreachable", "node-not-serving"})
-void lostNodesAndQuorum() throws IOException {
+    @Observes(
+            events = {"node-started", "node-lost", "node-returned", "quorum-lost", "quorum-restored"},
+            findings = {"forming", "no-leader", "node-unreachable", "node-not-serving"})
+    void lostNodesAndQuorum() throws IOException {
         WatchedNode third = start(config(3, 3).electionTimeout(Timeouts.SHORT_ELECTION));
         third.awaitFinding("forming", "");
         WatchedNode first = start(config(1, 3).electionTimeout(Timeouts.SHORT_ELECTION));
@@ -97,8 +99,10 @@ void lostNodesAndQuorum() throws IOException {
     }
 
     @Test
-    @Observes(events = {"leader-elected", "learner-joined", "voter-added", "voter-replaced", "voter-removed"}, findings = {"membership", "node-refused"})
-void membershipChanges() throws IOException {
+    @Observes(
+            events = {"leader-elected", "learner-joined", "voter-added", "voter-replaced", "voter-removed"},
+            findings = {"membership", "node-refused"})
+    void membershipChanges() throws IOException {
         WatchedNode leader = start(config(1, 1).handback(Handback.OFF));
         leader.awaitEvent("leader-elected", "node-1");
         leader.node.queue("q", Codecs.string()).add("x"); // a single node without data admits no learners
@@ -139,8 +143,18 @@ void membershipChanges() throws IOException {
     }
 
     @Test
-    @Observes(events = "node-degraded", findings = {"disk-low", "queue-disk", "disk-full", "writes-refused", "shortage", "disk-slow", "node-degraded"})
-void failingDisk() throws IOException {
+    @Observes(
+            events = "node-degraded",
+            findings = {
+                "disk-low",
+                "queue-disk",
+                "disk-full",
+                "writes-refused",
+                "shortage",
+                "disk-slow",
+                "node-degraded"
+            })
+    void failingDisk() throws IOException {
         WatchedNode watched = start(config(1, 1).electionTimeout(Timeouts.SHORT_ELECTION));
         DistributedQueue<byte[]> queue = watched.node.queue("large", Codecs.bytes());
         IntStream.range(0, 20).forEach(i -> queue.add(new byte[(int) MIB]));
@@ -176,7 +190,7 @@ void failingDisk() throws IOException {
 
     @Test
     @Observes(findings = "node-lagging")
-void laggingFollower() throws IOException {
+    void laggingFollower() throws IOException {
         WatchedNode lagging = start(config(1, 3));
         start(config(2, 3));
         WatchedNode leader = start(config(3, 3));
@@ -193,7 +207,7 @@ void laggingFollower() throws IOException {
 
     @Test
     @Observes(findings = {"node-memory", "maps-memory", "queue-full", "paused", "singleton-overdue", "more"})
-void applicationsAtTheirLimits() throws Exception {
+    void applicationsAtTheirLimits() throws Exception {
         WatchedNode watched = start(config(1, 1).mapsMemoryMax(MIB).option("queues.memory.max", "1024G"));
         NGridNode node = watched.node;
         watched.awaitFinding("node-memory", "node-1");
@@ -247,7 +261,7 @@ void applicationsAtTheirLimits() throws Exception {
 
     @Test
     @Observes(findings = {"certificate", "queue-memory", "gateway"})
-void everyMetricOfTheManualHasASeries() throws Exception {
+    void everyMetricOfTheManualHasASeries() throws Exception {
         Path store = certificateForThreeDays();
         for (int number = 1; number <= 2; number++) {
             start(config(number, 2)

@@ -98,7 +98,8 @@ final class ManagementChannels implements AutoCloseable {
         jmx.activate();
         await().until(() -> beans.keySet()
                 .containsAll(List.of("Node", "Cluster", "Queue", "Queue(paused)", "Topic", "Map", "Gateway(fake)")));
-        try (Stream<Path> sources = Files.list(Path.of("../../bundles/operations/shell/src/main/java/io/ngrid/shell"))) {
+        try (Stream<Path> sources =
+                Files.list(Path.of("../../bundles/operations/shell/src/main/java/io/ngrid/shell"))) {
             for (Path source : sources.filter(file -> file.toString().endsWith("Command.java"))
                     .toList()) {
                 Class<?> type = Class.forName(

@@ -1,6 +1,5 @@
 package io.ngrid.architecture;
 
-import io.ngrid.testkit.Observes;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +17,7 @@ import io.ngrid.spi.admin.PolicyOperations.Change;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSContext;
@@ -89,7 +89,7 @@ class MigrationConditionsTest {
 
     @Test
     @Observes(findings = "policies-differ")
-void nodesWithDifferentPolicies() throws IOException {
+    void nodesWithDifferentPolicies() throws IOException {
         WatchedNode first = start(1, 2);
         WatchedNode second = start(2, 2);
         serve(first, Map.of("orders.*", Map.of("element.ttl", "1h")));
@@ -104,7 +104,7 @@ void nodesWithDifferentPolicies() throws IOException {
 
     @Test
     @Observes(findings = {"foreign-address", "virtual-topic-unsubscribed"})
-void namesOfOtherBrokers() throws IOException {
+    void namesOfOtherBrokers() throws IOException {
         WatchedNode node = start(1, 1);
         JMSContext jms = connect(serve(node, Map.of()));
         QueueOperations queues = node.management.queues(OPERATOR);
@@ -189,7 +189,7 @@ void namesOfOtherBrokers() throws IOException {
 
     @Test
     @Observes(findings = "policy-ignored")
-void deadLettersAreLimitedByThePolicyOfTheirQueue() throws IOException {
+    void deadLettersAreLimitedByThePolicyOfTheirQueue() throws IOException {
         WatchedNode node = start(1, 1);
         JMSContext jms = connect(serve(node, Map.of("*.dlq", Map.of("capacity", "2"))));
         for (int i = 0; i < 5; i++) {

@@ -2,16 +2,11 @@ package io.ngrid.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every event and finding in the manual has a test that sees it on a running node. A test with a made-up status passes even if the
@@ -19,7 +14,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ObservationsTest {
     /** The annotations are read from the sources, because some observing tests are in modules that are built later. */
-private static final String ANNOTATIONS = Manual.files(".*/src/test/java/.*\\.java").stream().flatMap(file -> names("\\n +@Observes\\(([^)]*)", Manual.read(file)).stream()).collect(Collectors.joining("\n"));
+    private static final String ANNOTATIONS = Manual.files(".*/src/test/java/.*\\.java").stream()
+            .flatMap(file -> names("\\n +@Observes\\(([^)]*)", Manual.read(file)).stream())
+            .collect(Collectors.joining("\n"));
 
     @Test
     void everyEventOfTheManualIsObserved() {
@@ -47,9 +44,10 @@ private static final String ANNOTATIONS = Manual.files(".*/src/test/java/.*\\.ja
     }
 
     private static Set<String> observed(String kind) {
-return names("\"([a-z-]+)\"", String.join(" ", names(kind + "s =\\s+(\\{[^}]*|\\S+)", ANNOTATIONS))); }
+        return names("\"([a-z-]+)\"", String.join(" ", names(kind + "s =\\s+(\\{[^}]*|\\S+)", ANNOTATIONS)));
+    }
 
-private static String manual() {
+    private static String manual() {
         return Manual.files("README\\.md|docs/.*\\.md").stream()
                 .map(Manual::read)
                 .collect(Collectors.joining("\n"));

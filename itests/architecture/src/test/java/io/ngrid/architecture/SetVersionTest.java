@@ -116,7 +116,8 @@ class SetVersionTest {
     }
 
     private Path packageInfo(String name) {
-        return copy.resolve("bundles/" + name + "/src/main/java/io/ngrid/" + Path.of(name).getFileName() + "/package-info.java");
+        return copy.resolve(
+                "bundles/" + name + "/src/main/java/io/ngrid/" + Path.of(name).getFileName() + "/package-info.java");
     }
 
     private Path copyOf(Path file) {

@@ -1,11 +1,11 @@
 package io.ngrid.felix;
 
-import io.ngrid.testkit.Observes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.felix.app.Shop;
+import io.ngrid.testkit.Observes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -102,7 +102,7 @@ class ApplicationSetupIT {
     @Test
     @SuppressWarnings("unchecked")
     @Observes(findings = {"no-queue", "queue-not-injected"})
-void aMissingQueueAndAFieldInjectionAreReportedUntilTheirCausesEnd() throws Exception {
+    void aMissingQueueAndAFieldInjectionAreReportedUntilTheirCausesEnd() throws Exception {
         Bundle shop = container.install(shopBundle());
         Class<?> type = shop.loadClass("io.ngrid.api.QueueListener");
         CompletableFuture<Object> handled = new CompletableFuture<>();

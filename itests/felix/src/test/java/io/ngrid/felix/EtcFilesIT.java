@@ -1,9 +1,9 @@
 package io.ngrid.felix;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -57,7 +57,7 @@ class EtcFilesIT {
     @Test
     @Tag("slow") // problems are reported after ten seconds
     @Observes(findings = {"file-refused", "file-differs", "file-ignored", "codec-missing", "listener-refused"})
-void nodeReportsIgnoredFilesAndMissingCodecsUntilTheirCausesEnd() throws Exception {
+    void nodeReportsIgnoredFilesAndMissingCodecsUntilTheirCausesEnd() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {
             container.configure("io.ngrid.node", node("present"));
             container.configure("io.ngrid.queue.dotted", Map.of("name", "a"));

@@ -1,12 +1,12 @@
 package io.ngrid.felix;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.felix.app.Starter;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.ComponentJar;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Method;
@@ -71,7 +71,7 @@ class LateQuorumIT {
 
     @Test
     @Observes(findings = "component-failed")
-void onlyComponentsThatLackedTheQuorumAreActivatedAgain() throws Exception {
+    void onlyComponentsThatLackedTheQuorumAreActivatedAgain() throws Exception {
         try (TestCluster nodes = new TestCluster(directory, 2, NGridNodes::start)
                 .with(config -> config.electionTimeout(Timeouts.SHORT_ELECTION))) {
             container.configure(

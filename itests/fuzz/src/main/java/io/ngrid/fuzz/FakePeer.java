@@ -47,7 +47,13 @@ final class FakePeer implements AutoCloseable {
     /** A handshake that the node accepts. Each number is a different peer. */
     Handshake validHandshake(int number) {
         StorageId storage = new StorageId(new UUID(2, number));
-        return handshake(1, 1, NodePair.CLUSTER, "a-" + number, new LocalIdentity(storage, null, List.of(), false, FeatureLevel.FIRST, FeatureLevel.LATEST, List.of(), ""));
+        return handshake(
+                1,
+                1,
+                NodePair.CLUSTER,
+                "a-" + number,
+                new LocalIdentity(
+                        storage, null, List.of(), false, FeatureLevel.FIRST, FeatureLevel.LATEST, List.of(), ""));
     }
 
     /** A handshake in which everything except the address is random. */
@@ -60,7 +66,14 @@ final class FakePeer implements AutoCloseable {
                 TEXTS[random.nextInt(TEXTS.length)],
                 NAMES[random.nextInt(NAMES.length)],
                 new LocalIdentity(
-                        storage, cluster, List.of(), random.nextBoolean(), random.nextInt(9), random.nextInt(9), List.of(), ""));
+                        storage,
+                        cluster,
+                        List.of(),
+                        random.nextBoolean(),
+                        random.nextInt(9),
+                        random.nextInt(9),
+                        List.of(),
+                        ""));
     }
 
     private Handshake handshake(int from, int to, String cluster, String node, LocalIdentity identity) {

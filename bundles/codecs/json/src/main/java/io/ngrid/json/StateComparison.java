@@ -213,7 +213,8 @@ final class StateComparison {
         while (!JdkValues.isJdk(base)) {
             base = base.getSuperclass();
         }
-        // Only a subclass of a concrete JDK container adds state. In other classes, such as Guava's, the fields hold the elements.
+        // Only a subclass of a concrete JDK container adds state. In other classes, such as Guava's, the fields hold
+        // the elements.
         boolean addsFields = base != Object.class
                 && !Modifier.isAbstract(base.getModifiers())
                 && states.apply(a.getClass()).slots.stream()

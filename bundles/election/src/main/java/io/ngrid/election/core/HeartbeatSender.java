@@ -133,6 +133,8 @@ final class HeartbeatSender {
                         echo.round(),
                         echo.epoch(),
                         replyRequested,
-                        stateHash, false, 0));
+                        stateHash,
+                        false,
+                        0));
     }
 }

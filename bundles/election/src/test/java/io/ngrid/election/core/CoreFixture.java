@@ -159,7 +159,9 @@ final class CoreFixture {
                 echoRound,
                 echoEpoch,
                 false,
-                StateHash.NONE, false, 0);
+                StateHash.NONE,
+                false,
+                0);
     }
 
     static boolean granted(List<ElectionEffect> effects) {

@@ -178,7 +178,23 @@ class LeaderRoleTest {
         node.receive(h, member(1));
 
         Heartbeat probe = new Heartbeat(
-                5, h.leader(), LOG, 0, 0, h.reachable(), false, false, true, false, 77, 0, 0, true, StateHash.NONE, false, 0);
+                5,
+                h.leader(),
+                LOG,
+                0,
+                0,
+                h.reachable(),
+                false,
+                false,
+                true,
+                false,
+                77,
+                0,
+                0,
+                true,
+                StateHash.NONE,
+                false,
+                0);
         List<ElectionEffect> effects = node.receive(probe, member(1));
 
         assertThat(effects).hasSize(1);

@@ -76,8 +76,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
         NodeStatus last = status();
         long index = 0;
         if (last.leader() != null && last.state() != NodeState.DEGRADED) {
-            CompletableFuture<GridClient.ReadResult> read =
-                    parts.client.readIndex(STATUS_TIMEOUT_NANOS);
+            CompletableFuture<GridClient.ReadResult> read = parts.client.readIndex(STATUS_TIMEOUT_NANOS);
             parts.client.awaited(read);
             GridClient.ReadResult result = getOrNull(read, end);
             index = result == null ? 0 : result.index(); // covers every write that any node has acknowledged

@@ -1,6 +1,5 @@
 package io.ngrid.node;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -26,6 +25,7 @@ import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
@@ -193,7 +193,7 @@ class FeatureLevelTest {
 
     @Test
     @Observes(events = "level-raised")
-void raisesLevelAfterLastUpgradeAndThenRejectsOlderVersions() throws Exception {
+    void raisesLevelAfterLastUpgradeAndThenRejectsOlderVersions() throws Exception {
         for (int number = 1; number <= 3; number++) {
             start(number, OLD);
         }

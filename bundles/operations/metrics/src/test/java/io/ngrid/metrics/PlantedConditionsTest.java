@@ -1,6 +1,5 @@
 package io.ngrid.metrics;
 
-import io.ngrid.testkit.Observes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -21,6 +20,7 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class PlantedConditionsTest {
 
     @Test
     @Observes(findings = {"no-consumer", "handler-hung", "key-blocked", "retrying", "stalled"})
-void stuckQueues() throws Exception {
+    void stuckQueues() throws Exception {
         watch(start("node-1", directory, "" + Ports.free(1)[0]));
         eventually().until(() -> node.canServe() && monitoring.status().featureLevel() >= 10);
         queue("reminders").offerDelayed("tomorrow", Duration.ofDays(1));
@@ -122,7 +122,7 @@ void stuckQueues() throws Exception {
 
     @Test
     @Observes(findings = {"node-slow", "elections"})
-void pausingPeerAndRepeatedElections() throws Exception {
+    void pausingPeerAndRepeatedElections() throws Exception {
         int[] ports = Ports.free(2);
         startPeer(ports);
         watch(start("node-1", directory, "" + ports[0], "" + ports[1]));

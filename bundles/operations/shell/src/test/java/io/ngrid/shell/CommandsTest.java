@@ -10,8 +10,8 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ChangeResult;
+import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
@@ -62,10 +62,27 @@ class CommandsTest {
     private final List<String> calls = new ArrayList<>();
 
     /** The results of the service's methods by name. An exception is thrown. */
-    private final Map<String, Object> results =
-            new HashMap<>(Map.of("gateways", List.of(), "purge", new ChangeResult.Purged(7, 0), "delete", new ChangeResult.Deleted(0), "deleteElement", new ChangeResult.Deleted(0),
-                    "retryElement", Simple.REQUEUED, "deliverElement", Simple.READY, "moveElement", new ChangeResult.Moved("other", 1, 0),
-                    "create", Simple.CREATED, "pause", new ChangeResult.Paused(0), "resume", Simple.RESUMED));
+    private final Map<String, Object> results = new HashMap<>(Map.of(
+            "gateways",
+            List.of(),
+            "purge",
+            new ChangeResult.Purged(7, 0),
+            "delete",
+            new ChangeResult.Deleted(0),
+            "deleteElement",
+            new ChangeResult.Deleted(0),
+            "retryElement",
+            Simple.REQUEUED,
+            "deliverElement",
+            Simple.READY,
+            "moveElement",
+            new ChangeResult.Moved("other", 1, 0),
+            "create",
+            Simple.CREATED,
+            "pause",
+            new ChangeResult.Paused(0),
+            "resume",
+            Simple.RESUMED));
 
     private DeliverySettings settings = DeliverySettings.UNSET;
     private long size = 7;
@@ -89,8 +106,9 @@ class CommandsTest {
                         return TablesTest.status(caughtUp ? List.of(currentQueue()) : List.of());
                     }
                     if (name.equals("queues")) {
-                        return List.of(
-                                new QueueSummary(ORDERS, "", "string", paused, size, 1, 2, dead, 10, 0, 0, 0, 4, 0, "", "", 0, -1, 0, ORDERS));
+                        return List.of(new QueueSummary(
+                                ORDERS, "", "string", paused, size, 1, 2, dead, 10, 0, 0, 0, 4, 0, "", "", 0, -1, 0,
+                                ORDERS));
                     }
                     calls.add((actor == null ? "" : ((Actor) actor[0]).user() + " ") + name + Arrays.toString(args));
                     if (results.get(name) instanceof RuntimeException failure) {
@@ -352,7 +370,9 @@ class CommandsTest {
                 -1,
                 blockedBy,
                 holder,
-                held ? 360_000 : -1, "", Map.of());
+                held ? 360_000 : -1,
+                "",
+                Map.of());
     }
 
     private String listAt80Columns(String state, ElementView element) {
@@ -433,7 +453,10 @@ class CommandsTest {
     }
 
     private static ElementView element(long sequence) {
-        return new ElementBuilder(sequence, ElementState.DEAD, new Content(Content.Format.TEXT, "x", 1, false, "")).attempts(3).reason("no stock").build();
+        return new ElementBuilder(sequence, ElementState.DEAD, new Content(Content.Format.TEXT, "x", 1, false, ""))
+                .attempts(3)
+                .reason("no stock")
+                .build();
     }
 
     @Test
@@ -459,7 +482,11 @@ class CommandsTest {
 
     @Test
     void showsOrderingKeyAndHeadersButLeavesPipedColumnsUnchanged() {
-        ElementView waiting = new ElementBuilder(5, ElementState.DELAYED, element(5).content()).orderingKey("k\033[2J").headers(Map.of("trace", "a\nb", "by", "c")).build();
+        ElementView waiting = new ElementBuilder(
+                        5, ElementState.DELAYED, element(5).content())
+                .orderingKey("k\033[2J")
+                .headers(Map.of("trace", "a\nb", "by", "c"))
+                .build();
         results.put("element", waiting);
         results.put("elementsIn", new QueueOperations.Page(List.of(waiting), -1));
         String key = Printable.of(waiting.orderingKey());
@@ -600,7 +627,26 @@ class CommandsTest {
     @Test
     void topicInfoListsSubscriptionsWithEscapedFilters() {
         QueueSummary full = new QueueSummary(
-                "orders.eu", "", "string", false, 7, 1, 2, 0, 10, 0, 0, 0, 4, 0, ORDERS, "a=\u001b[2J", 3, -1, 0, "orders.eu");
+                "orders.eu",
+                "",
+                "string",
+                false,
+                7,
+                1,
+                2,
+                0,
+                10,
+                0,
+                0,
+                0,
+                4,
+                0,
+                ORDERS,
+                "a=\u001b[2J",
+                3,
+                -1,
+                0,
+                "orders.eu");
         results.put("summary", new TopicSummary(ORDERS, "string", 13, 0, List.of(full), List.of("orders.eu"), 0));
         results.put("settings", Map.of("codec", "string"));
         assertThat(run(new TopicInfoCommand(), "topic", ORDERS))
@@ -613,7 +659,10 @@ class CommandsTest {
     void showsPriorityAndTimeToLiveOnlyIfAnElementHasThem() {
         Content content = new Content(Content.Format.TEXT, "a", 1, false, "");
         ElementView plain = new ElementBuilder(1, ElementState.READY, content).build();
-        ElementView urgent = new ElementBuilder(2, ElementState.READY, content).priority(9).ttlMillis(60_000).build();
+        ElementView urgent = new ElementBuilder(2, ElementState.READY, content)
+                .priority(9)
+                .ttlMillis(60_000)
+                .build();
         width = 200;
         results.put("elementsIn", new QueueOperations.Page(List.of(plain), -1));
         assertThat(run(new ElementListCommand(), "queue", ORDERS)).doesNotContain("Priority", "TTL");

@@ -73,6 +73,23 @@ final class ElementBuilder {
     }
 
     ElementView build() {
-        return new ElementView(sequence, state, attempts, ageMillis, remainingMillis, node, reason, content, orderingKey, headers, priority, ttlMillis, -1, "", -1, "", Map.of());
+        return new ElementView(
+                sequence,
+                state,
+                attempts,
+                ageMillis,
+                remainingMillis,
+                node,
+                reason,
+                content,
+                orderingKey,
+                headers,
+                priority,
+                ttlMillis,
+                -1,
+                "",
+                -1,
+                "",
+                Map.of());
     }
 }

@@ -60,7 +60,10 @@ class SearchCommandsTest {
         public List<ElementView> matches(String id, long offset, int max) {
             Content content = new Content(Content.Format.TEXT, "order\033[2J" + "x".repeat(190), 199, false, "");
             return LongStream.range(offset, offset + max)
-                    .mapToObj(i -> new ElementBuilder(700 + i, ElementState.DEAD, content).attempts(3).reason("no\tstock").build())
+                    .mapToObj(i -> new ElementBuilder(700 + i, ElementState.DEAD, content)
+                            .attempts(3)
+                            .reason("no\tstock")
+                            .build())
                     .toList();
         }
 

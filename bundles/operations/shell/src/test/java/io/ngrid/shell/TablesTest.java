@@ -481,7 +481,8 @@ class TablesTest {
                 3L << 29,
                 1L << 32,
                 Instant.parse("2030-01-31T12:00:00Z").toEpochMilli(),
-                0, -1);
+                0,
+                -1);
         assertThat(onTerminal(NodeTables.statistics(List.of(slow))))
                 .containsPattern("node-1 +LEADER +2.5 ms +- +1.5 s +250 ms +1.5 GiB +2030-01-31");
     }
@@ -491,8 +492,13 @@ class TablesTest {
         String name = "eu.orders.".repeat(10);
         String text = "a long sentence ".repeat(30);
         Content content = new Content(Content.Format.TEXT, text, 9_000, true, text);
-        ElementView element =
-                new ElementBuilder(Long.MAX_VALUE, ElementState.IN_FLIGHT, content).attempts(20).ageMillis(1_000).remainingMillis(1_000).node(name).reason(text).build();
+        ElementView element = new ElementBuilder(Long.MAX_VALUE, ElementState.IN_FLIGHT, content)
+                .attempts(20)
+                .ageMillis(1_000)
+                .remainingMillis(1_000)
+                .node(name)
+                .reason(text)
+                .build();
         List<Table> tables = List.of(
                 StatusTable.of(STATUS, List.of(text)),
                 NodeTables.members(STATUS, List.of()),

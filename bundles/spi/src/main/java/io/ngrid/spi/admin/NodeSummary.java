@@ -36,6 +36,4 @@ public record NodeSummary(
         long diskTotalBytes,
         long certificateExpiryMillis,
         int consumers,
-        long unreachableMillis) {
-
-}
+        long unreachableMillis) {}

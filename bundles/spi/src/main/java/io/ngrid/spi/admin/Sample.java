@@ -15,6 +15,4 @@ public record Sample(
         double takenPerSecond,
         long oldestMillis,
         long handlingP99Micros,
-        long blocked) {
-
-}
+        long blocked) {}

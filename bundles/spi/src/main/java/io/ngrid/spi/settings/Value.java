@@ -144,11 +144,10 @@ public record Value<T>(String allowed, Function<String, T> reader) {
      * @return the parser
      */
     public static Value<Long> size(long min, long max) {
-        return new Value<>(
-                sizes("bytes", min, max), text -> {
-                    long size = readSize(text);
-                    return require(size >= min && size <= max, size);
-                });
+        return new Value<>(sizes("bytes", min, max), text -> {
+            long size = readSize(text);
+            return require(size >= min && size <= max, size);
+        });
     }
 
     /**
@@ -254,9 +253,11 @@ public record Value<T>(String allowed, Function<String, T> reader) {
         return measure;
     }
 
-    private static String sizes(String unit, long min, long max) { return "a whole number of " + unit + " from " + range(min, max) + ", or one with a unit, as in 64MB"; }
+    private static String sizes(String unit, long min, long max) {
+        return "a whole number of " + unit + " from " + range(min, max) + ", or one with a unit, as in 64MB";
+    }
 
-private static String range(long min, long max) {
+    private static String range(long min, long max) {
         return max == Long.MAX_VALUE ? "" + min : min + " to " + max;
     }
 

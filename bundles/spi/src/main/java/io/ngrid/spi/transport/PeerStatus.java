@@ -28,5 +28,4 @@ public record PeerStatus(
         long reconnects,
         long lastReceivedNanos,
         boolean tls,
-        String version) {
-}
+        String version) {}

@@ -1,9 +1,9 @@
 package io.ngrid.itests.processes;
 
-import io.ngrid.testkit.Observes;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.testkit.Observes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
@@ -26,7 +26,7 @@ class IncompleteFilesIT {
 
     @Test
     @Observes(findings = "file-ambiguous")
-void changeNothingWhileTheNodeRunsOrAfterARestart() throws IOException {
+    void changeNothingWhileTheNodeRunsOrAfterARestart() throws IOException {
         node = new ShopContainer(karafs.stock("node-2"));
         String complete = "port = 0\noperation.timeout = 2m\nnode.id = node-2\ndata.directory = ${karaf.base}/volume\n";
         Files.writeString(node.file("etc/" + NODE), complete);

@@ -54,12 +54,14 @@ final class BrowsingReader implements QueueReader {
                         batch -> waits ? orElse(batch, () -> await(stop)) : CompletableFuture.completedFuture(batch));
     }
 
-    private static CompletableFuture<ReadResult> orElse(ReadResult batch, Supplier<CompletableFuture<ReadResult>> other) {
+    private static CompletableFuture<ReadResult> orElse(
+            ReadResult batch, Supplier<CompletableFuture<ReadResult>> other) {
         return batch.exhausted() ? other.get() : CompletableFuture.completedFuture(batch);
     }
 
     private CompletableFuture<ReadResult> await(CompletableFuture<?> stop) {
-        return grid.call(node -> LinkScan.await(linkScan.on(node), 1, WAIT, stop)).thenApply(elements -> ReadResult.AGAIN);
+        return grid.call(node -> LinkScan.await(linkScan.on(node), 1, WAIT, stop))
+                .thenApply(elements -> ReadResult.AGAIN);
     }
 
     private CompletableFuture<ReadResult> scan(GatewayNode node, int page) {

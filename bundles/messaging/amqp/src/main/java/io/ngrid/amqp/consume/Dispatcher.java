@@ -111,9 +111,11 @@ final class Dispatcher {
                 ServerTime.of(link.getSession(), client.loop())::nanos,
                 paced,
                 this::wake);
-        this.idleDrain = new IdleDrain(client.loop(), grid, feed, link, () -> client.loop(link).execute(this::wake));
+        this.idleDrain = new IdleDrain(
+                client.loop(), grid, feed, link, () -> client.loop(link).execute(this::wake));
         this.outbox = new Outbox(client, link, settler);
-        this.groupPrefetch = new GroupPrefetch(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
+        this.groupPrefetch =
+                new GroupPrefetch(client, () -> reader.awaitFollower(leases.lastOfAllGroups()), this::wake);
     }
 
     private record LocalQueue(NodeAccess grid, Feed feed) implements PrefetchWindow.Source {
@@ -282,8 +284,7 @@ final class Dispatcher {
                             if (failure != null || !seen) {
                                 return failure == null ? DONE : failed(failure);
                             }
-                            Future<?> pause = client.loop()
-                                    .schedule(PrefetchWindow.BUSY, () -> endYield(ended));
+                            Future<?> pause = client.loop().schedule(PrefetchWindow.BUSY, () -> endYield(ended));
                             return ended.whenComplete((ignored, never) -> pause.cancel(false));
                         },
                         client.loop())
@@ -337,7 +338,8 @@ final class Dispatcher {
         });
     }
 
-    private CompletableFuture<?> handle(CompletableFuture<ReadResult> read, Function<ReadResult, CompletableFuture<?>> then) {
+    private CompletableFuture<?> handle(
+            CompletableFuture<ReadResult> read, Function<ReadResult, CompletableFuture<?>> then) {
         return read.handleAsync(
                         (batch, failure) -> failure == null ? then.apply(batch) : failed(failure), client.loop())
                 .thenCompose(next -> next)

@@ -143,7 +143,8 @@ final class LeasingReader implements QueueReader {
         });
     }
 
-    private CompletableFuture<ReadResult> choose(GatewayNode node, int count, boolean waits, CompletableFuture<?> stop) {
+    private CompletableFuture<ReadResult> choose(
+            GatewayNode node, int count, boolean waits, CompletableFuture<?> stop) {
         LabelledScan scan = linkScan.on(node);
         int page = count + lookahead;
         return convert(
@@ -202,7 +203,8 @@ final class LeasingReader implements QueueReader {
         for (Delivery<byte[]> delivery : deliveries) {
             Message message = messages.get(items.size());
             ReadResult.Fate fate = fate(delivery, message);
-            Message sent = lag != null && fate == ReadResult.Fate.SEND ? lag.report(delivery.sequence(), message) : message;
+            Message sent =
+                    lag != null && fate == ReadResult.Fate.SEND ? lag.report(delivery.sequence(), message) : message;
             items.add(new ReadResult.Item(fate, sent, delivery));
         }
         return new ReadResult(items, items.isEmpty());

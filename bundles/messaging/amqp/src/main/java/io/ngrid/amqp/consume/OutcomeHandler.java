@@ -58,7 +58,8 @@ final class OutcomeHandler {
     private CompletableFuture<@Nullable Void> paused = CompletableFuture.completedFuture(null);
     private @Nullable End end;
 
-    OutcomeHandler(Client client, Feed feed, Leases leases, Settler settler, RefusedElements refused, Runnable onResume) {
+    OutcomeHandler(
+            Client client, Feed feed, Leases leases, Settler settler, RefusedElements refused, Runnable onResume) {
         this.client = client;
         this.feed = feed;
         this.leases = leases;

@@ -67,7 +67,8 @@ final class Claim {
      * @param prepare run by the first holder while no other can join; it may be repeated, and returns the name of the shared queue
      * @return the name of the shared queue
      */
-    CompletableFuture<String> acquire(AcquiredResources steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
+    CompletableFuture<String> acquire(
+            AcquiredResources steps, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
         return acquire(steps, prepare, inUse, new Backoff(MIN_PAUSE, MAX_PAUSE));
     }
 

@@ -289,7 +289,11 @@ public final class Destinations {
 
     /** @param mayBeGone whether a temporary destination that has ended is no reason for a refusal */
     private CompletableFuture<Target> resolve(
-            AcquiredResources resources, Address address, Consumer<Runnable> checks, boolean mayBeGone, boolean lossless) {
+            AcquiredResources resources,
+            Address address,
+            Consumer<Runnable> checks,
+            boolean mayBeGone,
+            boolean lossless) {
         Resolver resolver = new Resolver(client, checks);
         Optional<QueueSettings> known = resolver.known(directory.grid.serving(), address, Permission.SEND);
         if (known.isPresent() && !lossless) { // the replica may have outdated settings

@@ -26,7 +26,8 @@ final class VolatileSubscription {
     private @Nullable OwnedTemporary owned;
     private @Nullable Boolean endedAsLast;
 
-    VolatileSubscription(Grid grid, AcquiredResources resources, QueueSettings source, Selector selector, long capacityBytes) {
+    VolatileSubscription(
+            Grid grid, AcquiredResources resources, QueueSettings source, Selector selector, long capacityBytes) {
         this.capacityBytes = capacityBytes;
         this.grid = grid;
         this.resources = resources;

@@ -35,7 +35,8 @@ final class JsonBodies {
 
     /** Returns the byte offset at which the parser has detected an error, or -1. The caller must have checked the encoding. */
     static int firstError(byte[] utf8) {
-        // JSON's syntax is ASCII. With one character per byte, offsets count bytes, and Jackson accepts no other encoding.
+        // JSON's syntax is ASCII. With one character per byte, offsets count bytes, and Jackson accepts no other
+        // encoding.
         try (JsonParser parser = FACTORY.createParser(new String(utf8, ISO_8859_1))) {
             return (int) Math.min(utf8.length, firstError(parser));
         } catch (IOException e) {
@@ -46,8 +47,9 @@ final class JsonBodies {
     private static long firstError(JsonParser parser) throws IOException {
         try {
             JsonToken first = parser.nextToken();
-            boolean isOneValue =
-                    first != null && first != JsonToken.VALUE_NULL && parser.skipChildren().nextToken() == null;
+            boolean isOneValue = first != null
+                    && first != JsonToken.VALUE_NULL
+                    && parser.skipChildren().nextToken() == null;
             return isOneValue ? -1 : Math.max(0, parser.currentTokenLocation().getCharOffset());
         } catch (JsonProcessingException e) {
             return Math.max(0, (e.getLocation() == null ? parser.currentLocation() : e.getLocation()).getCharOffset());

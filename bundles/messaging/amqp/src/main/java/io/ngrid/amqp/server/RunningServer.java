@@ -200,6 +200,7 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
         for (ServerConnection connection : open) {
             var unused = connection.finished().thenRun(remaining::countDown);
         }
-        Uninterruptibly.until(System.nanoTime() + CLOSE_TIMEOUT.toNanos(), nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));
+        Uninterruptibly.until(
+                System.nanoTime() + CLOSE_TIMEOUT.toNanos(), nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));
     }
 }

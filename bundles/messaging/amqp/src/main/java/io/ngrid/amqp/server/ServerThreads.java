@@ -27,8 +27,8 @@ final class ServerThreads {
     /** @param constructor creates a thread with a task and a name */
     ThreadFactory factory(String purpose, BiFunction<Runnable, String, Thread> constructor) {
         return task -> {
-            Thread thread =
-                    Threads.daemon("ngrid-amqp-" + purpose + "-" + counts.merge(purpose, 1, Integer::sum), task, constructor);
+            Thread thread = Threads.daemon(
+                    "ngrid-amqp-" + purpose + "-" + counts.merge(purpose, 1, Integer::sum), task, constructor);
             thread.setContextClassLoader(ServerThreads.class.getClassLoader());
             threads.removeIf(old -> old.getState() == Thread.State.TERMINATED);
             threads.add(thread);

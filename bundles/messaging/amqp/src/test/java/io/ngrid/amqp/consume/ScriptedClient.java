@@ -23,8 +23,10 @@ import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 
 /** A connection with one consuming link, in virtual time. The test sets its state, and reads what the server has sent. */
 final class ScriptedClient {
-    static final AmqpConfig CONFIG =
-            AmqpConfig.builder().port(AmqpConfig.OFF).lease(Duration.ofSeconds(10)).build();
+    static final AmqpConfig CONFIG = AmqpConfig.builder()
+            .port(AmqpConfig.OFF)
+            .lease(Duration.ofSeconds(10))
+            .build();
 
     private static final int SECTION_HEADER_BYTES = 8;
 

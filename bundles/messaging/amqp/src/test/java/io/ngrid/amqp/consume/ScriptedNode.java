@@ -24,7 +24,8 @@ final class ScriptedNode implements NodeAccess {
         /** Describes each settlement by its kind and sequence, such as "ACK 1". */
         List<String> content() {
             return settlements.stream()
-                    .map(settlement -> settlement.kind() + " " + settlement.delivery().sequence())
+                    .map(settlement ->
+                            settlement.kind() + " " + settlement.delivery().sequence())
                     .toList();
         }
     }
@@ -38,8 +39,8 @@ final class ScriptedNode implements NodeAccess {
     int flushes;
 
     Feed feed() {
-        Object renewingQueue =
-                Stubs.of(DistributedQueue.class, (extendAllAsync, arguments) -> CompletableFuture.completedFuture(List.of()));
+        Object renewingQueue = Stubs.of(
+                DistributedQueue.class, (extendAllAsync, arguments) -> CompletableFuture.completedFuture(List.of()));
         return Stubs.of(Feed.class, (method, arguments) -> switch (method) {
             case "name" -> queueName;
             case "topic" -> "";
@@ -98,6 +99,8 @@ final class ScriptedNode implements NodeAccess {
     /** Gives all settlements in flight the same result. */
     void answer(Settlement.Result result) {
         assertThat(isSettling()).as("a batch is in flight").isTrue();
-        lastCall().results().complete(Collections.nCopies(lastCall().settlements().size(), result));
+        lastCall()
+                .results()
+                .complete(Collections.nCopies(lastCall().settlements().size(), result));
     }
 }

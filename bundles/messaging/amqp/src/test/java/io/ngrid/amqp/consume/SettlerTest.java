@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SettlerTest {
     private static final long RETRY_MILLIS = 250;
     private static final Settlement.Result OVERLOADED = new Settlement.Result(false, new OverloadedException("busy"));
-    private static final Settlement.Result UNANSWERED = new Settlement.Result(false, new OutcomeUnknownException("no answer"));
+    private static final Settlement.Result UNANSWERED =
+            new Settlement.Result(false, new OutcomeUnknownException("no answer"));
 
     private final ScriptedClient client = new ScriptedClient();
     private final VirtualLoop loop = client.loop;
@@ -206,7 +207,8 @@ class SettlerTest {
         settler.ackWithNext(group.get(5));
         settler.ackWithNext(group.get(0));
         answer(ScriptedNode.APPLIED);
-        assertThat(node.settlements()).containsExactly("RELEASE 1", "RELEASE 2", "RELEASE 3", "RELEASE 4", "RELEASE 5", "ACK 0");
+        assertThat(node.settlements())
+                .containsExactly("RELEASE 1", "RELEASE 2", "RELEASE 3", "RELEASE 4", "RELEASE 5", "ACK 0");
         assertThat(later).allMatch(result -> result.getNow(Result.UNKNOWN) == Result.STALE);
     }
 

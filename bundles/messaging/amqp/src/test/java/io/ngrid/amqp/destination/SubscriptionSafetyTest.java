@@ -1,6 +1,5 @@
 package io.ngrid.amqp.destination;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,6 +19,7 @@ import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
+import io.ngrid.testkit.Observes;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
@@ -163,7 +163,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
 
     @Test
     @Observes(findings = "access-not-strict")
-void onlyAnOperatorsDeletionKeepsClientsFromRecreatingASubscription() throws Exception {
+    void onlyAnOperatorsDeletionKeepsClientsFromRecreatingASubscription() throws Exception {
         AmqpServer strict = extraServer(node(1), config -> config.strictAccess(true));
         Session session = connect(url(strict), "admin", null).createSession();
         Topic topic = session.createTopic("barred");

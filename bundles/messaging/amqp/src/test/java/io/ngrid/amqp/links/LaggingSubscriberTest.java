@@ -1,6 +1,5 @@
 package io.ngrid.amqp.links;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.AmqpCluster;
@@ -8,6 +7,7 @@ import io.ngrid.api.ClientLink;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.gateway.GatewayHealth;
+import io.ngrid.testkit.Observes;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -44,7 +44,7 @@ class LaggingSubscriberTest extends LinksFixture {
 
     @Test
     @Observes(findings = "messages-missed")
-void theNextMessageAMetricAndAFindingReportTheGap() throws Exception {
+    void theNextMessageAMetricAndAFindingReportTheGap() throws Exception {
         Session session = session(Session.SESSION_TRANSACTED, NO_PREFETCH);
         MessageConsumer consumer = subscribe(session);
         long before = health().missedMessages();

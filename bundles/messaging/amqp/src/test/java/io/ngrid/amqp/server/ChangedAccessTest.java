@@ -1,6 +1,5 @@
 package io.ngrid.amqp.server;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -125,7 +125,7 @@ class ChangedAccessTest {
 
     @Test
     @Observes(findings = "logins-failing")
-void repeatedFailedLoginsRaiseAFinding() {
+    void repeatedFailedLoginsRaiseAFinding() {
         for (int i = 0; i < LoginFailures.REPEATED; i++) {
             assertThat(findings()).isEmpty();
             assertThatThrownBy(() -> session("nobody")).isInstanceOf(JMSException.class);
@@ -175,7 +175,7 @@ void repeatedFailedLoginsRaiseAFinding() {
 
     @Test
     @Observes(findings = "realm-unavailable")
-void anOutageOfTheRealmClosesNothingAndAFailoverClientOutlastsIt() throws Exception {
+    void anOutageOfTheRealmClosesNothingAndAFailoverClientOutlastsIt() throws Exception {
         Session session = session("ann");
         realmIsDown = true;
         int before = checks.get();

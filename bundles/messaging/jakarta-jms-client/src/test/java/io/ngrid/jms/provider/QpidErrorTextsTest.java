@@ -34,7 +34,8 @@ class QpidErrorTextsTest {
             })
     void findsTheConditionWhateverTheDescriptionQuotes(String name) {
         Symbol condition = Symbol.valueOf(name);
-        for (String description : new String[] {null, "", "two\nlines", "a [condition = amqp:other]", "[condition = a"}) {
+        for (String description :
+                new String[] {null, "", "two\nlines", "a [condition = amqp:other]", "[condition = a"}) {
             assertThatObject(QpidErrorTexts.condition(failure(new ErrorCondition(condition, description))))
                     .isEqualTo(condition);
         }
@@ -42,13 +43,16 @@ class QpidErrorTextsTest {
 
     @Test
     void linkThatEndsWithoutAnErrorHasNoCondition() {
-        assertThatObject(QpidErrorTexts.condition(failure(new ErrorCondition()))).isNull();
+        assertThatObject(QpidErrorTexts.condition(failure(new ErrorCondition())))
+                .isNull();
     }
 
     @Test
     void distinguishesAForbiddenClassFromAMissingOne() throws IOException {
-        assertThat(QpidErrorTexts.isForbiddenClass(failureToRead("java.util.UUID"))).isTrue();
-        assertThat(QpidErrorTexts.isForbiddenClass(failureToRead("missing.Record"))).isFalse();
+        assertThat(QpidErrorTexts.isForbiddenClass(failureToRead("java.util.UUID")))
+                .isTrue();
+        assertThat(QpidErrorTexts.isForbiddenClass(failureToRead("missing.Record")))
+                .isFalse();
     }
 
     private static ProviderException failure(ErrorCondition error) {
@@ -61,9 +65,13 @@ class QpidErrorTextsTest {
         try (ObjectOutputStream out = new ObjectOutputStream(serialized)) {
             out.writeObject(new UUID(1, 2));
         }
-        byte[] body = serialized.toString(ISO_8859_1).replace("java.util.UUID", className).getBytes(ISO_8859_1);
+        byte[] body = serialized
+                .toString(ISO_8859_1)
+                .replace("java.util.UUID", className)
+                .getBytes(ISO_8859_1);
         try (var in = new ClassLoadingAwareObjectInputStream(new ByteArrayInputStream(body), type -> false)) {
-            return JmsExceptionSupport.createMessageFormatException(assertThrows(ClassNotFoundException.class, in::readObject));
+            return JmsExceptionSupport.createMessageFormatException(
+                    assertThrows(ClassNotFoundException.class, in::readObject));
         }
     }
 }

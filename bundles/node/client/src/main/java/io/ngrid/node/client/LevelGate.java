@@ -38,8 +38,8 @@ final class LevelGate {
         if (open) {
             operation.send(null);
         } else if (first) {
-            var unused = client.readIndex(timeoutNanos)
-                    .whenComplete((answer, error) -> drain.run(() -> release(error)));
+            var unused =
+                    client.readIndex(timeoutNanos).whenComplete((answer, error) -> drain.run(() -> release(error)));
         }
     }
 

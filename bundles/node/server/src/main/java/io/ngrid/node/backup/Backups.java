@@ -149,8 +149,7 @@ public final class Backups {
     }
 
     private long readIndex() {
-        return get(client.readIndex(config.operationTimeout().toNanos()))
-                .index();
+        return get(client.readIndex(config.operationTimeout().toNanos())).index();
     }
 
     private void awaitCheckpoint(long index, ProgressReporter progress) {

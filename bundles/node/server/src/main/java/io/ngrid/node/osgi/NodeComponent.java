@@ -32,8 +32,13 @@ public final class NodeComponent implements ManagedService {
     static final String PID = "io.ngrid.node";
 
     /** Starting a node is slow, and Configuration Admin delivers to all bundles on a single thread. */
-    private final ThreadPoolExecutor executor =
-            new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon("ngrid-configuration", task));
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
+            1,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            task -> Threads.daemon("ngrid-configuration", task));
 
     private final NodeRunner node;
 

@@ -1,8 +1,8 @@
 package io.ngrid.console.api;
 
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.Operations;
 import io.ngrid.spi.admin.Role;
-import io.ngrid.spi.admin.ChangeResult;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -163,12 +163,18 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
 
     @Override
     public String createQueue(String name, String settings) {
-        return operation(() -> management.queues(Caller.actor()).create(name, Arguments.settings(settings)).text());
+        return operation(() -> management
+                .queues(Caller.actor())
+                .create(name, Arguments.settings(settings))
+                .text());
     }
 
     @Override
     public String createTopic(String name, String settings) {
-        return operation(() -> management.topics(Caller.actor()).create(name, Arguments.settings(settings)).text());
+        return operation(() -> management
+                .topics(Caller.actor())
+                .create(name, Arguments.settings(settings))
+                .text());
     }
 
     @Override
@@ -184,7 +190,10 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
 
     @Override
     public String createMap(String name, String settings) {
-        return operation(() -> management.maps(Caller.actor()).create(name, Arguments.settings(settings)).text());
+        return operation(() -> management
+                .maps(Caller.actor())
+                .create(name, Arguments.settings(settings))
+                .text());
     }
 
     @Override

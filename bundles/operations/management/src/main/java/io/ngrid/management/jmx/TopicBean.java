@@ -80,7 +80,8 @@ final class TopicBean extends DescribedMBean implements TopicMXBean {
 
     @Override
     public String subscribe(String subscription, String settings) {
-        return operation(() -> topics().subscribe(name, subscription, Arguments.settings(settings)).text());
+        return operation(() -> topics().subscribe(name, subscription, Arguments.settings(settings))
+                .text());
     }
 
     @Override

@@ -7,8 +7,8 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Versioned;
 import io.ngrid.spi.Units;
-import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ChangeResult;
+import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ListBudget;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.QueueOperations;
@@ -48,18 +48,22 @@ final class MapService implements MapOperations {
 
     @Override
     public ChangeResult create(String map, Map<String, String> settings) {
-        return audit.run("map-create", map, () -> {
-            MapSettings wanted = SettingsText.apply(MAP, settings, MAP.defaults(map));
-            return lock.run(() -> {
-                if (catalog.maps().stream().anyMatch(each -> each.name().equals(map))) {
-                    SettingsText.requireSame(MAP, settings(map), wanted, settings);
-                    return Simple.EXISTS;
-                }
-                view.managedNode().createMap(wanted);
-                view.statusNow(); // the next request may look for the map in this node's status
-                return Simple.CREATED;
-            });
-        }, ChangeResult::auditText);
+        return audit.run(
+                "map-create",
+                map,
+                () -> {
+                    MapSettings wanted = SettingsText.apply(MAP, settings, MAP.defaults(map));
+                    return lock.run(() -> {
+                        if (catalog.maps().stream().anyMatch(each -> each.name().equals(map))) {
+                            SettingsText.requireSame(MAP, settings(map), wanted, settings);
+                            return Simple.EXISTS;
+                        }
+                        view.managedNode().createMap(wanted);
+                        view.statusNow(); // the next request may look for the map in this node's status
+                        return Simple.CREATED;
+                    });
+                },
+                ChangeResult::auditText);
     }
 
     @Override

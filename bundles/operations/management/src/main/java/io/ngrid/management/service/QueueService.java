@@ -14,8 +14,8 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Units;
-import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ChangeResult;
+import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.NotFoundException;
@@ -182,7 +182,8 @@ final class QueueService implements QueueOperations {
                     byte[] body = Contents.encode("queue " + queue, settings.codec(), text);
                     DistributedQueue<byte[]> handle = catalog.open(settings);
                     if (options.isEmpty()
-                            && view.status().featureLevel() < FeatureLevel.OFFER_OPTIONS) { // older levels report no sequence
+                            && view.status().featureLevel()
+                                    < FeatureLevel.OFFER_OPTIONS) { // older levels report no sequence
                         return new OfferResult(
                                 handle.offer(body) ? OfferResult.Status.ADDED : OfferResult.Status.FULL, -1);
                     }

@@ -67,7 +67,12 @@ final class Searches implements AutoCloseable {
     private static ExecutorService pool(String prefix) {
         AtomicInteger number = new AtomicInteger();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> Threads.daemon(prefix + number.incrementAndGet(), task));
+                THREADS,
+                THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> Threads.daemon(prefix + number.incrementAndGet(), task));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -1,7 +1,7 @@
 package io.ngrid.management.service;
 
-import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ChangeResult;
+import io.ngrid.spi.admin.ChangeResult.Simple;
 import java.util.Map;
 
 /** The result of changing the settings of a queue, topic or map. */

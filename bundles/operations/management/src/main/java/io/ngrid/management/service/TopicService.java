@@ -7,8 +7,8 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.Units;
-import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ChangeResult;
+import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.Topics;
@@ -47,18 +47,23 @@ final class TopicService implements TopicOperations {
 
     @Override
     public ChangeResult create(String topic, Map<String, String> settings) {
-        return audit.run("topic-create", topic, () -> {
-            TopicSettings wanted = SettingsText.apply(TOPIC, settings, TOPIC.defaults(topic));
-            return lock.run(() -> {
-                if (catalog.topics().stream().anyMatch(each -> each.name().equals(topic))) {
-                    SettingsText.requireSame(TOPIC, settings(topic), wanted, settings);
-                    return Simple.EXISTS;
-                }
-                view.managedNode().createTopic(wanted);
-                catalog.publish();
-                return Simple.CREATED;
-            });
-        }, ChangeResult::auditText);
+        return audit.run(
+                "topic-create",
+                topic,
+                () -> {
+                    TopicSettings wanted = SettingsText.apply(TOPIC, settings, TOPIC.defaults(topic));
+                    return lock.run(() -> {
+                        if (catalog.topics().stream()
+                                .anyMatch(each -> each.name().equals(topic))) {
+                            SettingsText.requireSame(TOPIC, settings(topic), wanted, settings);
+                            return Simple.EXISTS;
+                        }
+                        view.managedNode().createTopic(wanted);
+                        catalog.publish();
+                        return Simple.CREATED;
+                    });
+                },
+                ChangeResult::auditText);
     }
 
     @Override

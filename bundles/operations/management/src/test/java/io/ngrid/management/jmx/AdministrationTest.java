@@ -262,7 +262,23 @@ class AdministrationTest {
     void compositeDataIsNeverRenderedAsHtml() {
         String markup = "<HTML>a";
         ElementView element = new ElementView(
-                1, ElementState.DEAD, 1, 0, -1, "", markup, new Content(Content.Format.TEXT, markup, 7, false, ""), "", Map.of(), OfferOptions.DEFAULT_PRIORITY, -1, -1, "", -1, "", Map.of());
+                1,
+                ElementState.DEAD,
+                1,
+                0,
+                -1,
+                "",
+                markup,
+                new Content(Content.Format.TEXT, markup, 7, false, ""),
+                "",
+                Map.of(),
+                OfferOptions.DEFAULT_PRIORITY,
+                -1,
+                -1,
+                "",
+                -1,
+                "",
+                Map.of());
         view.audit(new Actor(markup, Actor.Channel.HTTP), "queue-create", markup, false, markup);
 
         ElementInfo info = OpenData.of(element);
@@ -362,7 +378,9 @@ class AdministrationTest {
                 60_000,
                 7,
                 "shop",
-                5, "", Map.of()));
+                5,
+                "",
+                Map.of()));
         OldElement old = new OldElement(1, "DELAYED", 0, 0, -1, "", "", "TEXT", "x", 1, false, "");
         ObjectName newNode = new ObjectName("test:node=new");
         ObjectName oldNode = new ObjectName("test:node=old");
@@ -400,7 +418,24 @@ class AdministrationTest {
 
     private static ElementView delayed(long remainingMillis, String key, Map<String, String> headers) {
         Content content = new Content(Content.Format.TEXT, "x", 1, false, "");
-        return new ElementView(1, ElementState.DELAYED, 0, 0, remainingMillis, "", "", content, key, headers, OfferOptions.DEFAULT_PRIORITY, -1, -1, "", -1, "", Map.of());
+        return new ElementView(
+                1,
+                ElementState.DELAYED,
+                0,
+                0,
+                remainingMillis,
+                "",
+                "",
+                content,
+                key,
+                headers,
+                OfferOptions.DEFAULT_PRIORITY,
+                -1,
+                -1,
+                "",
+                -1,
+                "",
+                Map.of());
     }
 
     @Test

@@ -123,7 +123,8 @@ class CreateTest {
                 .hasMessageContaining("value.classes is 'a.B$C, a.D', not 'a.B$C, a.D, a.E'; ttl is 'none', not '1s';");
         assertThatThrownBy(() -> maps.create("m", Map.of()))
                 .hasMessageContaining("value.codec is 'kryo', not 'string'");
-        assertThat(maps.create("m", Map.of("value.codec", "kryo", "value.classes", "a.B.C")).text())
+        assertThat(maps.create("m", Map.of("value.codec", "kryo", "value.classes", "a.B.C"))
+                        .text())
                 .isEqualTo("exists already");
         assertThat(maps.settings("m")).isEqualTo(before);
     }

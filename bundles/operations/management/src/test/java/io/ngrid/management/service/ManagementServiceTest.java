@@ -1,6 +1,5 @@
 package io.ngrid.management.service;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -24,6 +23,7 @@ import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class ManagementServiceTest {
 
     @Test
     @Observes(findings = "dead-letters")
-void operatorFindsReadsAndRetriesOneDeadLetter() throws InterruptedException {
+    void operatorFindsReadsAndRetriesOneDeadLetter() throws InterruptedException {
         DistributedQueue<Order> orders =
                 node.queue("orders", Codecs.<Order>kryo(getClass().getClassLoader(), Order.class));
         orders.addAll(List.of(new Order("a"), new Order("b")));

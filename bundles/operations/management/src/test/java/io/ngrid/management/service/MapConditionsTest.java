@@ -1,6 +1,5 @@
 package io.ngrid.management.service;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,6 +15,7 @@ import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,7 +110,7 @@ class MapConditionsTest {
     @Test
     @Tag("slow")
     @Observes(findings = "listener-failing")
-void aFailingListenerIsReportedOnEveryNodeUntilItRecoversOrIsClosed() {
+    void aFailingListenerIsReportedOnEveryNodeUntilItRecoversOrIsClosed() {
         AtomicBoolean broken = new AtomicBoolean(true);
         listen("recovers", broken);
         MapSubscription closed = listen("closed", new AtomicBoolean(true));

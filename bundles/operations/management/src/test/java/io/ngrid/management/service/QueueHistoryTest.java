@@ -61,7 +61,9 @@ class QueueHistoryTest {
     void idleBacklogTakesLessThanTwoKibibytes() {
         List<List<QueueSummary>> samples = LongStream.of(1, 2, 3)
                 .mapToObj(age -> IntStream.range(0, 1_000)
-                        .mapToObj(i -> new QueueSummary("q" + i, "", "string", false, 5, 0, 0, 0, -1, 0, 0, age, 0, 0, "", "", 0, -1, 0, "q" + i))
+                        .mapToObj(i -> new QueueSummary(
+                                "q" + i, "", "string", false, 5, 0, 0, 0, -1, 0, 0, age, 0, 0, "", "", 0, -1, 0,
+                                "q" + i))
                         .toList())
                 .toList();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -73,6 +75,7 @@ class QueueHistoryTest {
     }
 
     private static QueueSummary queue(String name, String source, long ready) {
-        return new QueueSummary(name, source, "string", false, ready, 0, 0, 0, -1, 0, 0, ready, 0, 0, "", "", 0, -1, 0, name);
+        return new QueueSummary(
+                name, source, "string", false, ready, 0, 0, 0, -1, 0, 0, ready, 0, 0, "", "", 0, -1, 0, name);
     }
 }

@@ -1,6 +1,5 @@
 package io.ngrid.management.service;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -33,6 +32,7 @@ import io.ngrid.spi.admin.SearchOperations.Status;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -214,7 +214,7 @@ class SearchTest {
 
     @Test
     @Observes(events = "search-retry")
-void retriesOneCauseAndSkipsADeadLetterThatDiedAgain() throws InterruptedException {
+    void retriesOneCauseAndSkipsADeadLetterThatDiedAgain() throws InterruptedException {
         DistributedQueue<String> queue = node.queue("causes", Codecs.string());
         for (String reason : List.of("no customer 17", "timeout", "no customer 4711", "no customer 5")) {
             queue.offer("secret");
@@ -247,7 +247,7 @@ void retriesOneCauseAndSkipsADeadLetterThatDiedAgain() throws InterruptedExcepti
 
     @Test
     @Observes(events = "search-delete")
-void deleteSkipsElementsThatWereDeliveredPurgedOrUnblockedByOthers() throws InterruptedException {
+    void deleteSkipsElementsThatWereDeliveredPurgedOrUnblockedByOthers() throws InterruptedException {
         DistributedQueue<String> queue = node.queue("changed", Codecs.string());
         queue.offer("head", OfferOptions.NONE.withOrderingKey("k"));
         queue.addAll(List.of("x held", "x failed", "x same"));
@@ -300,7 +300,7 @@ void deleteSkipsElementsThatWereDeliveredPurgedOrUnblockedByOthers() throws Inte
 
     @Test
     @Observes(events = "search-move")
-void moveFillsTheTargetAndReportsTheRest() {
+    void moveFillsTheTargetAndReportsTheRest() {
         DistributedQueue<String> source = node.queue("many", Codecs.string());
         source.addAll(numbers(20));
         queues.create("small", Map.of("codec", "string", "capacity", "7"));

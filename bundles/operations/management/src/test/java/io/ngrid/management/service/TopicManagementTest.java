@@ -1,6 +1,5 @@
 package io.ngrid.management.service;
 
-import io.ngrid.testkit.Observes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -28,6 +27,7 @@ import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -137,7 +137,7 @@ class TopicManagementTest {
 
     @Test
     @Observes(findings = "no-topic")
-void aQueueCanJoinAndLeaveATopic() {
+    void aQueueCanJoinAndLeaveATopic() {
         queues.create("mail", Map.of("topic", "misspelt"));
         assertThat(findings("no-topic")).extracting(Finding::name).containsExactly("mail");
         queues.set("mail", Map.of("topic", "orders"));
@@ -163,7 +163,7 @@ void aQueueCanJoinAndLeaveATopic() {
 
     @Test
     @Observes(findings = "subscription-full")
-void namesTheSubscriptionsThatRefusePublications() throws InterruptedException {
+    void namesTheSubscriptionsThatRefusePublications() throws InterruptedException {
         String body = "x".repeat(400);
         topics.subscribe("orders", "bytes", Map.of("capacity.bytes", "1000"));
         topics.subscribe("orders", "count", Map.of("capacity", "2"));

@@ -113,7 +113,9 @@ final class ElectionDriver {
                 0,
                 0,
                 false,
-                last.state(), false, 0);
+                last.state(),
+                false,
+                0);
     }
 
     /** Stops voting and leading permanently [D1]. If this throws, the next call completes the remaining steps. */

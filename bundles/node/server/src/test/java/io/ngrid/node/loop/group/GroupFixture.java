@@ -127,7 +127,23 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
                 .map(Member::node)
                 .toList();
         Heartbeat heartbeat = new Heartbeat(
-                epoch, null, last, 1, 0, reachable, true, forfeits, true, false, now, 0, 0, false, StateHash.NONE, false, 0);
+                epoch,
+                null,
+                last,
+                1,
+                0,
+                reachable,
+                true,
+                forfeits,
+                true,
+                false,
+                now,
+                0,
+                0,
+                false,
+                StateHash.NONE,
+                false,
+                0);
         group.received(voter, heartbeat, now);
     }
 

@@ -54,7 +54,9 @@ class QuorumLossAnalyzerTest {
                         0,
                         0,
                         false,
-                        StateHash.NONE, false, 0),
+                        StateHash.NONE,
+                        false,
+                        0),
                 0);
     }
 

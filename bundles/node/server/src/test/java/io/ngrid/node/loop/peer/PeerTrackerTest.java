@@ -58,7 +58,9 @@ class PeerTrackerTest {
                         0,
                         0,
                         false,
-                        StateHash.NONE, false, 0),
+                        StateHash.NONE,
+                        false,
+                        0),
                 0);
         return two(BOTH).disk();
     }

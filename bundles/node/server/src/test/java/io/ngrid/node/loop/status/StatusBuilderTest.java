@@ -56,14 +56,7 @@ class StatusBuilderTest {
     private static NodeStatus build(StatusBuilder builder, String host, GridState state) {
         PeerStatus peer = TestPeers.connected(new NodeInfo(new NodeId("node-2"), host, 7400), 0);
         return builder.build(
-                1,
-                NodeState.FOLLOWER,
-                "",
-                TestPeers.withoutCluster(NODE.storage()),
-                null,
-                List.of(peer),
-                null,
-                state);
+                1, NodeState.FOLLOWER, "", TestPeers.withoutCluster(NODE.storage()), null, List.of(peer), null, state);
     }
 
     /** The state after creating the same map once with each class list, in order. */
