@@ -3,9 +3,9 @@
 <metatype:MetaData xmlns:metatype="http://www.osgi.org/xmlns/metatype/v1.2.0">
   <OCD id="io.ngrid.map" name="NGrid map" description="A map that is replicated to all nodes. It is created with the settings of the first node that declares it.">
     <AD id="name" name="name" type="String" required="true" description="The name of the map. It is required. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -"/>
-    <AD id="key.codec" name="key.codec" type="String" required="true" default="string" description="Codec of the keys: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
+    <AD id="key.codec" name="key.codec" type="String" required="false" default="string" description="Codec of the keys: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
     <AD id="key.classes" name="key.classes" type="String" required="false" default="" description="Class names for the codec of the keys, separated by commas; for json, their type first. Only append. Allowed: class names separated by commas, such as com.acme.Order, com.acme.Order$Line, com.acme.Line[]; for a class that was renamed or moved: com.acme.Order = com.acme.orders.Order"/>
-    <AD id="value.codec" name="value.codec" type="String" required="true" default="string" description="Codec of the values: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
+    <AD id="value.codec" name="value.codec" type="String" required="false" default="string" description="Codec of the values: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
     <AD id="value.classes" name="value.classes" type="String" required="false" default="" description="Class names for the codec of the values, separated by commas; for json, their type first. Only append. Allowed: class names separated by commas, such as com.acme.Order, com.acme.Order$Line, com.acme.Line[]; for a class that was renamed or moved: com.acme.Order = com.acme.orders.Order"/>
     <AD id="ttl" name="ttl" type="String" required="false" default="" description="Time to live of entries that are put without one, such as 1h; none for no expiry. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d, or none"/>
   </OCD>

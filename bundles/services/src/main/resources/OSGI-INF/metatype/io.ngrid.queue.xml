@@ -3,33 +3,33 @@
 <metatype:MetaData xmlns:metatype="http://www.osgi.org/xmlns/metatype/v1.2.0">
   <OCD id="io.ngrid.queue" name="NGrid queue" description="A queue that is replicated to all nodes. It is created with the settings of the first node that declares it.">
     <AD id="name" name="name" type="String" required="true" description="The name of the queue. It is required. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
-    <AD id="codec" name="codec" type="String" required="true" default="string" description="Codec of the elements: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
+    <AD id="codec" name="codec" type="String" required="false" default="string" description="Codec of the elements: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
     <AD id="classes" name="classes" type="String" required="false" default="" description="Class names for the codec of the elements, separated by commas; for json, their type first. Only append. Allowed: class names separated by commas, such as com.acme.Order, com.acme.Order$Line, com.acme.Line[]; for a class that was renamed or moved: com.acme.Order = com.acme.orders.Order"/>
     <AD id="capacity" name="capacity" type="String" required="false" default="" description="Maximum number of elements; none for no limit. Allowed: a whole number from 1, or none"/>
     <AD id="capacity.bytes" name="capacity.bytes" type="String" required="false" default="" description="Maximum total size of the elements, such as 512MB; none for no limit. Allowed: a whole number of bytes from 1, or one with a unit, as in 64MB, or none"/>
-    <AD id="full.policy" name="full.policy" type="String" required="true" default="reject" description="What happens to an offer when the queue is full. Allowed: reject, drop-oldest">
+    <AD id="full.policy" name="full.policy" type="String" required="false" default="reject" description="What happens to an offer when the queue is full. Allowed: reject, drop-oldest">
       <Option label="reject" value="reject"/>
       <Option label="drop-oldest" value="drop-oldest"/>
     </AD>
     <AD id="element.ttl" name="element.ttl" type="String" required="false" default="" description="Time after which an unconsumed element expires, such as 1h; none for no expiry. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 3660d, or none"/>
-    <AD id="max.deliveries" name="max.deliveries" type="String" required="true" default="20" description="Attempts before an element becomes a dead letter; 0 for no limit. Allowed: a whole number from 0 to 2147483647"/>
+    <AD id="max.deliveries" name="max.deliveries" type="String" required="false" default="20" description="Attempts before an element becomes a dead letter; 0 for no limit. Allowed: a whole number from 0 to 2147483647"/>
     <AD id="dead.letters" name="dead.letters" type="String" required="false" default="" description="Name of the dead-letter queue; by default this queue's name followed by .dlq. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
     <AD id="dead.letters.max" name="dead.letters.max" type="String" required="false" default="" description="Maximum number of dead letters, beyond which the oldest are dropped; none for no limit. Allowed: a whole number from 1, or none"/>
-    <AD id="dedup.window" name="dedup.window" type="String" required="true" default="5m" description="How long the deduplication key of an offer is remembered, such as 1h. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d"/>
-    <AD id="order" name="order" type="String" required="true" default="normal" description="With strict, the elements of one receive must be settled before more are delivered. Allowed: normal, strict">
+    <AD id="dedup.window" name="dedup.window" type="String" required="false" default="5m" description="How long the deduplication key of an offer is remembered, such as 1h. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d"/>
+    <AD id="order" name="order" type="String" required="false" default="normal" description="With strict, the elements of one receive must be settled before more are delivered. Allowed: normal, strict">
       <Option label="normal" value="normal"/>
       <Option label="strict" value="strict"/>
     </AD>
     <AD id="topic" name="topic" type="String" required="false" default="" description="Name of the topic that this queue subscribes to. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
-    <AD id="filter" name="filter" type="String" required="true" default="all" description="Publications of the topic that enter this queue, such as region=eu|us, type=order. Allowed: all, or conditions on headers such as region=eu|us, type=order"/>
+    <AD id="filter" name="filter" type="String" required="false" default="all" description="Publications of the topic that enter this queue, such as region=eu|us, type=order. Allowed: all, or conditions on headers such as region=eu|us, type=order"/>
     <AD id="redelivery.delay" name="redelivery.delay" type="String" required="false" default="" description="Pause after the second failed delivery to a JMS or AMQP client; none for that of the server. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
     <AD id="redelivery.delay.max" name="redelivery.delay.max" type="String" required="false" default="" description="Limit up to which that pause doubles; none for that of the server. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
     <AD id="redelivery.delay.first" name="redelivery.delay.first" type="String" required="false" default="" description="Pause after the first failed delivery to a JMS or AMQP client; none for that of the server. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
-    <AD id="expiry.policy" name="expiry.policy" type="String" required="true" default="drop" description="What happens to an expired element. Allowed: drop, dead-letter">
+    <AD id="expiry.policy" name="expiry.policy" type="String" required="false" default="drop" description="What happens to an expired element. Allowed: drop, dead-letter">
       <Option label="drop" value="drop"/>
       <Option label="dead-letter" value="dead-letter"/>
     </AD>
-    <AD id="policy" name="policy" type="String" required="false" default="" description="Pattern of the policy that the queue follows; with none, ngrid:policy-apply keeps its settings. Allowed: one address of up to 128 characters, with * for any text, such as orders.*, or none"/>
+    <AD id="policy" name="policy" type="String" required="false" default="" description="Pattern of the policy that the queue follows; with none, ngrid:policy-apply overrides only default values. Allowed: one address of up to 128 characters, with * for any text, such as orders.*, or none"/>
   </OCD>
   <Designate factoryPid="io.ngrid.queue">
     <Object ocdref="io.ngrid.queue"/>

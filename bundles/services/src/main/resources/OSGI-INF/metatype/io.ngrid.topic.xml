@@ -3,9 +3,9 @@
 <metatype:MetaData xmlns:metatype="http://www.osgi.org/xmlns/metatype/v1.2.0">
   <OCD id="io.ngrid.topic" name="NGrid topic" description="A topic that is replicated to all nodes. It is created with the settings of the first node that declares it.">
     <AD id="name" name="name" type="String" required="true" description="The name of the topic. It is required. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
-    <AD id="codec" name="codec" type="String" required="true" default="string" description="Codec of the elements: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
+    <AD id="codec" name="codec" type="String" required="false" default="string" description="Codec of the elements: string, bytes, kryo, json, ngrid.amqp, or the name of a codec service. Allowed: the name of a codec"/>
     <AD id="classes" name="classes" type="String" required="false" default="" description="Class names for the codec of the elements, separated by commas; for json, their type first. Only append. Allowed: class names separated by commas, such as com.acme.Order, com.acme.Order$Line, com.acme.Line[]; for a class that was renamed or moved: com.acme.Order = com.acme.orders.Order"/>
-    <AD id="dedup.window" name="dedup.window" type="String" required="true" default="5m" description="How long the deduplication key of a publication is remembered, such as 1h. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d"/>
+    <AD id="dedup.window" name="dedup.window" type="String" required="false" default="5m" description="How long the deduplication key of a publication is remembered, such as 1h. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d"/>
   </OCD>
   <Designate factoryPid="io.ngrid.topic">
     <Object ocdref="io.ngrid.topic"/>

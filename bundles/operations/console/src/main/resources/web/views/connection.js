@@ -50,7 +50,8 @@ export function connectionView(context) {
         heading(
           connection.id,
           summary(connection),
-          context.may("connection/close") && button("Close connection", () => close(context, connection), { kind: "danger" }),
+          context.may("connection/close") &&
+            button("Close connection", () => close(context, connection), { kind: "danger" }),
         ),
         card(
           "Producers and consumers",

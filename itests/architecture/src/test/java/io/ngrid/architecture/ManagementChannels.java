@@ -11,6 +11,7 @@ import io.ngrid.management.jmx.ManagementComponent;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.SearchFormat;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.view.Actor;
@@ -135,9 +136,16 @@ final class ManagementChannels implements AutoCloseable {
 
     /**
      * Makes a call as a user with these roles, of which the last is the highest. SEARCH stands for a completed search of the dead letters of
-     * {@code q}, and CAUSE for their cause.
+     * {@code q}, and CAUSE for their cause. PREVIEW stands for the confirmation of all policy changes.
      */
     Outcome call(List<String> roles, List<String> words) throws Exception {
+        if (words.stream().anyMatch(word -> word.contains("PREVIEW"))) {
+            String code = PolicyOperations.Change.confirmation(
+                    service.policies(new Actor("planner", Actor.Channel.SHELL)).preview("*"));
+            return dispatch(
+                    roles,
+                    words.stream().map(word -> word.replace("PREVIEW", code)).toList());
+        }
         if (words.stream().noneMatch(word -> word.contains("SEARCH") || word.contains("CAUSE"))) {
             return dispatch(roles, words);
         }

@@ -16,6 +16,7 @@ import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.PolicyOperations.Change;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.RefusedException;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
@@ -210,5 +211,41 @@ class MigrationConditionsTest {
                 .untilAsserted(() -> assertThat(
                                 node.management.monitoring().allFindings().toString())
                         .contains("has 2 dead letters, and has dropped 3 at dead.letters.max."));
+    }
+
+    @Test
+    void aPreviewCountsTheExpiredElementsThatTheDeadLetterQueueWouldDrop() throws IOException {
+        WatchedNode node = start(1, 1);
+        JMSContext jms = connect(serve(node, Map.of()));
+        for (int i = 0; i < 5; i++) {
+            jms.createProducer().send(jms.createQueue("prices"), "text");
+        }
+
+        serve(node, Map.of("*", Map.of("element.ttl", "1s", "expiry.policy", "dead-letter", "dead.letters.max", "2")));
+
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(node.management.policies(OPERATOR).preview("prices"))
+                                .map(Change::effects)
+                                .containsExactly("makes dead letters of 5 expired elements; discards 3 dead letters"));
+    }
+
+    @Test
+    void aConfirmationAppliesOnlyThePreviewedSettings() throws IOException {
+        WatchedNode node = start(1, 1);
+        QueueOperations queues = node.management.queues(OPERATOR);
+        PolicyOperations policies = node.management.policies(OPERATOR);
+        queues.create("prices", Map.of("codec", "ngrid.amqp"));
+        serve(node, Map.of("*", Map.of("max.deliveries", "3")));
+        String outdated = Change.confirmation(policies.preview("*"));
+        serve(node, Map.of("*", Map.of("element.ttl", "1h")));
+
+        assertThatThrownBy(() -> policies.applyConfirmed("*", outdated)).isInstanceOf(RefusedException.class);
+        assertThat(queues.settings("prices")).containsEntry("element.ttl", "none");
+
+        String current = Change.confirmation(policies.preview("*"));
+        queues.offer("prices", "traffic does not outdate a preview", Map.of());
+        assertThat(policies.applyConfirmed("*", current).changed()).isOne();
+        assertThat(queues.settings("prices")).containsEntry("element.ttl", "1h");
     }
 }

@@ -163,7 +163,7 @@ record SettingsGenerator(GeneratedFiles files) {
         return "    <AD id=\"%1$s\" name=\"%1$s\" type=\"String\" required=\"%2$s\"%3$s description=\"%4$s\"%5$s\n"
                 .formatted(
                         key.name(),
-                        isName || !value.isEmpty(),
+                        isName,
                         isName ? "" : " default=\"" + escaped(value.replace(",", "\\,")) + "\"",
                         escaped(plain(key.meaning() + " Allowed: " + range(key))),
                         options.isEmpty() ? "/>" : ">\n" + options + "    </AD>");

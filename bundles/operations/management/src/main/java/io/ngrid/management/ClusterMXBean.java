@@ -115,15 +115,17 @@ public interface ClusterMXBean {
             reads = true)
     String showPolicies();
 
-    @Description(value = "Shows what applyPolicies would change or discard, and the number to confirm.", reads = true)
+    @Description(
+            value = "Shows what applyPolicies would change or discard, and the confirmation to pass to it.",
+            reads = true)
     String showPolicyChanges(@Description("Name of a queue, with * for any text.") String queues);
 
     @Description(value = "Returns what applyPolicies would change or discard, as structured data.", reads = true)
-    List<PolicyChangeInfo> readPolicyChanges(@Description("Name of a queue, with * for any text.") String queues);
+    PolicyPreviewInfo readPolicyChanges(@Description("Name of a queue, with * for any text.") String queues);
 
     @Description(
             "WARNING: can lose data. Applies this node's policies to the existing queues that clients have created.")
     String applyPolicies(
             @Description("Name of a queue, with * for any text.") String queues,
-            @Description("Number of queues to change, as showPolicyChanges shows it.") long confirmedQueues);
+            @Description("The confirmation that showPolicyChanges shows for these queues.") String confirmation);
 }

@@ -3,9 +3,12 @@ package io.ngrid.spi.admin;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.gateway.Policy;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.zip.CRC32;
 
 /**
  * Applies the policies of this node's AMQP server to the queues and subscriptions that clients have created.
@@ -18,7 +21,7 @@ public interface PolicyOperations {
      *
      * @param policy its pattern
      * @param differences the settings that would change, with both values; empty if only the policy is new
-     * @param expiring the number of elements that would expire immediately
+     * @param expiring the number of elements that are older than the new time to live
      * @param effects what the change would discard, or why it is not made; empty if neither applies
      * @param skipped whether the change is not made
      */
@@ -40,6 +43,19 @@ public interface PolicyOperations {
             String settings =
                     queue() + ", policy " + policy + ": " + (differences.isEmpty() ? "same settings" : differences);
             return effects.isEmpty() ? List.of(settings) : List.of(settings, (skipped ? "skipped: " : "") + effects);
+        }
+
+        /**
+         * Returns a code that identifies the queues and settings that a preview changes. It ignores the numbers of elements, which change
+         * continuously under traffic.
+         */
+        public static String confirmation(List<Change> preview) {
+            CRC32 checksum = new CRC32();
+            applicable(preview).stream()
+                    .map(change -> String.join("\n", change.queue(), change.policy(), change.differences(), ""))
+                    .sorted()
+                    .forEach(text -> checksum.update(text.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of().toHexDigits((int) checksum.getValue());
         }
 
         /** Returns the changes of a preview that are not skipped. */
@@ -83,9 +99,9 @@ public interface PolicyOperations {
     /**
      * Makes the changes of a new preview, for channels that cannot ask for confirmation.
      *
-     * @param confirmed the number of queues that the caller expects to change
-     * @throws io.ngrid.spi.view.RefusedException if the preview has another number; nothing is changed
+     * @param confirmation the {@link Change#confirmation} of the preview that the operator has seen
+     * @throws io.ngrid.spi.view.RefusedException if the preview has changed, or every change was refused; nothing is changed
      * @throws IllegalStateException if only some queues were changed
      */
-    Applied applyConfirmed(String queues, long confirmed);
+    Applied applyConfirmed(String queues, String confirmation);
 }

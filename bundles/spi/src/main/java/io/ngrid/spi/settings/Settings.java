@@ -226,7 +226,7 @@ public final class Settings {
                             .storedAtBit(6),
                     delivery("policy", String.class, PATTERN, DeliverySettings::policy, DeliverySettings::withPolicy)
                             .described(
-                                    "Pattern of the policy that the queue follows; with none, ngrid:policy-apply keeps its settings.")
+                                    "Pattern of the policy that the queue follows; with none, ngrid:policy-apply overrides only default values.")
                             .orNone()
                             .fromLevel(11)
                             .storedAtBit(7)));

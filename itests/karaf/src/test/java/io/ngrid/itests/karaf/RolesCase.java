@@ -84,7 +84,7 @@ public class RolesCase extends KarafTestSupport {
                 "config:property-append --pid none key value",
                 "config:property-delete --pid none key",
                 "config:update",
-                "config:meta --create --pid none",
+                "config:meta -c none",
                 "config:install file:none none.cfg",
                 "cm:getConfiguration none",
                 "bundle:stop none",

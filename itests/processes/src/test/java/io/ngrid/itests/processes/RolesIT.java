@@ -81,7 +81,7 @@ class RolesIT {
         checkRoutes();
         checkMBeans("viewer");
         checkPolicies();
-        assertThat(KarafNodes.shell(node, "config:meta --pid io.ngrid.node"))
+        assertThat(KarafNodes.shell(node, "config:meta io.ngrid.node"))
                 .as("the generated metatype")
                 .contains("election.timeout", "downtime.max");
     }
@@ -151,7 +151,8 @@ class RolesIT {
         assertLowestRole("showOverview", "viewer", user -> mayCall(user, ClusterMXBean::showOverview));
         assertLowestRole("showPolicies", roleOfNewReads, user -> mayCall(user, ClusterMXBean::showPolicies));
         assertLowestRole("createQueue", "manager", user -> mayCall(user, cluster -> cluster.createQueue("new", "")));
-        assertLowestRole("applyPolicies", "admin", user -> mayCall(user, cluster -> cluster.applyPolicies("none", 0)));
+        assertLowestRole(
+                "applyPolicies", "admin", user -> mayCall(user, cluster -> cluster.applyPolicies("none", "00000000")));
     }
 
     private void checkPolicies() throws Exception {
@@ -166,21 +167,26 @@ class RolesIT {
 
         String preview = call("admin", cluster -> cluster.showPolicyChanges("*"));
         assertThat(preview).startsWith("Queues to change: 2").contains("skipped: ");
-        List<PolicyChangeInfo> changes = call("admin", cluster -> cluster.readPolicyChanges("*"));
+        List<PolicyChangeInfo> changes =
+                call("admin", cluster -> cluster.readPolicyChanges("*").changes());
         assertThat(changes)
                 .hasSize(3)
                 .filteredOn(PolicyChangeInfo::skipped)
                 .map(PolicyChangeInfo::queue)
                 .containsExactly("orders.tuned");
-        assertThatThrownBy(() -> call("admin", cluster -> cluster.applyPolicies("*", 3)))
+        assertThatThrownBy(() -> call("admin", cluster -> cluster.applyPolicies("*", "String")))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("2 queues, not 3");
-        String applied = call("admin", cluster -> cluster.applyPolicies("*jmx", 1));
+                .hasMessageContaining("nothing was changed");
+        String applied = call(
+                "admin",
+                cluster -> cluster.applyPolicies(
+                        "*jmx", cluster.readPolicyChanges("*jmx").confirmation()));
         assertThat(applied).isEqualTo("changed 1 queue");
 
-        assertThat(admin.get("policy/changes").get("count").asInt()).isOne();
+        String confirmation = admin.get("policy/changes").get("confirmation").asText();
         assertThat(admin.tryPost("policy/apply", "confirm", "2").body()).contains("not-executed");
-        assertThat(admin.post("policy/apply", "confirm", "1").toString()).contains("\"changed\":1,\"skipped\":1");
+        assertThat(admin.post("policy/apply", "confirm", confirmation).toString())
+                .contains("\"changed\":1,\"skipped\":1");
         assertThat(Stream.of("orders.jmx", "orders.http", "orders.tuned"))
                 .map(queue -> admin.get("queue/settings", "queue", queue)
                         .at("/settings/max.deliveries")

@@ -27,7 +27,7 @@ final class PolicyRoutes {
         }
     }
 
-    private record Preview(int count, List<ChangeView> changes) {}
+    private record Preview(String confirmation, List<ChangeView> changes) {}
 
     private record Result(String result, int changed, int skipped) {}
 
@@ -44,13 +44,12 @@ final class PolicyRoutes {
     private static Object preview(Call call) {
         List<Change> preview = call.policies().preview(queues(call));
         return new Preview(
-                Change.applicable(preview).size(),
+                Change.confirmation(preview),
                 preview.stream().map(ChangeView::new).toList());
     }
 
     private static Object apply(Call call) {
-        PolicyOperations.Applied applied =
-                call.policies().applyConfirmed(queues(call), call.parameters().number("confirm"));
+        PolicyOperations.Applied applied = call.policies().applyConfirmed(queues(call), call.text("confirm"));
         return new Result(applied.summary(), applied.changed(), applied.skipped());
     }
 

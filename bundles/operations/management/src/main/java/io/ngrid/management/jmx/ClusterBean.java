@@ -7,7 +7,7 @@ import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
-import io.ngrid.management.PolicyChangeInfo;
+import io.ngrid.management.PolicyPreviewInfo;
 import io.ngrid.management.QueueInfo;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementGroup;
@@ -219,19 +219,20 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
         String count = "Queues to change: " + Change.applicable(preview).size();
         Stream<String> changes = preview.stream()
                 .map(change -> change.lines().stream().map(Printable::of).collect(Collectors.joining("\n")));
-        return Dialog.of(Stream.concat(Stream.of(count), changes).toList());
+        return Dialog.of(Stream.concat(Stream.of(count, "Confirmation: " + Change.confirmation(preview)), changes)
+                .toList());
     }
 
     @Override
-    public List<PolicyChangeInfo> readPolicyChanges(String queues) {
-        return operation(
-                () -> policies().preview(queues).stream().map(OpenData::of).toList());
+    public PolicyPreviewInfo readPolicyChanges(String queues) {
+        List<Change> preview = operation(() -> policies().preview(queues));
+        return new PolicyPreviewInfo(
+                Change.confirmation(preview), preview.stream().map(OpenData::of).toList());
     }
 
     @Override
-    public String applyPolicies(String queues, long confirmedQueues) {
-        return operation(
-                () -> policies().applyConfirmed(queues, confirmedQueues).summary());
+    public String applyPolicies(String queues, String confirmation) {
+        return operation(() -> policies().applyConfirmed(queues, confirmation).summary());
     }
 
     private PolicyOperations policies() {

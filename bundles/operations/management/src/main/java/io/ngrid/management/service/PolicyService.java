@@ -6,6 +6,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NGridException;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.NotFoundException;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -129,8 +129,9 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
             effects.add("further offers can discard the oldest of its " + Units.count(size, "element"));
         }
         Long maxDead = Settings.DEAD_LETTERS_MAX.get(next);
-        if (maxDead != null && dead > maxDead) {
-            effects.add("discards " + Units.count(dead - maxDead, "dead letter"));
+        long deadAfter = dead + (Boolean.TRUE.equals(next.deadLetterExpired()) ? expiring : 0);
+        if (maxDead != null && deadAfter > maxDead) {
+            effects.add("discards " + Units.count(deadAfter - maxDead, "dead letter"));
         }
         if (window(next).compareTo(window(before.deliveries())) < 0) {
             effects.add("forgets the older deduplication keys");
@@ -182,19 +183,23 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
     }
 
     @Override
-    public Applied applyConfirmed(String queues, long confirmed) {
+    public Applied applyConfirmed(String queues, String confirmation) {
         List<Change> preview = preview(queues);
         List<Change> changes = Change.applicable(preview);
-        if (changes.size() != confirmed) {
+        if (!Change.confirmation(preview).equals(confirmation.strip())) {
             throw new RefusedException(
-                    "nothing was changed: the policies would change " + Units.count(changes.size(), "queue") + ", not "
-                            + confirmed + "; check the preview, and confirm its number");
+                    "nothing was changed: " + Printable.value(confirmation)
+                            + " is not the confirmation of the current preview. A policy or a queue may have changed; check a new preview of the same queues, and pass its confirmation");
         }
-        StringJoiner refusals = new StringJoiner("; ", ". Not changed: ", "").setEmptyValue("");
+        List<String> refusals = new ArrayList<>();
         try {
-            applyAll(changes, change -> {}, (change, reason) -> refusals.add(change.queue() + " (" + reason + ")"));
+            applyAll(changes, change -> {}, (change, reason) -> refusals.add(change.queue() + ": " + reason));
         } catch (IllegalStateException e) {
-            throw new IllegalStateException(e.getMessage() + refusals, e);
+            String message =
+                    e.getMessage() + (refusals.isEmpty() ? "" : ". The first that was refused is " + refusals.get(0));
+            throw refusals.size() == changes.size()
+                    ? new RefusedException(message)
+                    : new IllegalStateException(message, e);
         }
         return new Applied(changes.size(), preview.size() - changes.size());
     }
