@@ -22,9 +22,9 @@
     </AD>
     <AD id="topic" name="topic" type="String" required="false" default="" description="Name of the topic that this queue subscribes to. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
     <AD id="filter" name="filter" type="String" required="false" default="all" description="Publications of the topic that enter this queue, such as region=eu|us, type=order. Allowed: all, or conditions on headers such as region=eu|us, type=order"/>
-    <AD id="redelivery.delay" name="redelivery.delay" type="String" required="false" default="" description="Pause after the second failed delivery to a JMS or AMQP client; none for that of the server. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
-    <AD id="redelivery.delay.max" name="redelivery.delay.max" type="String" required="false" default="" description="Limit up to which that pause doubles; none for that of the server. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
-    <AD id="redelivery.delay.first" name="redelivery.delay.first" type="String" required="false" default="" description="Pause after the first failed delivery to a JMS or AMQP client; none for that of the server. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
+    <AD id="redelivery.delay" name="redelivery.delay" type="String" required="false" default="" description="Pause after the second failed delivery to a JMS or AMQP client; none selects the server's value. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
+    <AD id="redelivery.delay.max" name="redelivery.delay.max" type="String" required="false" default="" description="Limit up to which redelivery.delay doubles; none selects the server's value. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
+    <AD id="redelivery.delay.first" name="redelivery.delay.first" type="String" required="false" default="" description="Pause after the first failed delivery to a JMS or AMQP client; none selects the server's value. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
     <AD id="expiry.policy" name="expiry.policy" type="String" required="false" default="drop" description="What happens to an expired element. Allowed: drop, dead-letter">
       <Option label="drop" value="drop"/>
       <Option label="dead-letter" value="dead-letter"/>

@@ -90,16 +90,17 @@ final class AmqpSettings {
                     ConfigKey.<Builder>readSeparately("role.admin.send")
                             .byDefault("*")
                             .within("patterns, `none`")
-                            .described("The queues and topics that a role may send to; `*` matches any characters. Add"
-                                    + " lines for your own roles, such as `role.shop.send = orders, orders.*`."),
+                            .described(
+                                    "The queues and topics that an admin may send to; `*` matches any characters. Add"
+                                            + " lines for your own roles, such as `role.shop.send = orders, orders.*`."),
                     ConfigKey.<Builder>readSeparately("role.admin.consume")
                             .byDefault("*")
                             .within("patterns, `none`")
-                            .described("The queues and topics that a role may consume from, browse or subscribe to."),
+                            .described("The queues and topics that an admin may consume from, browse or subscribe to."),
                     ConfigKey.<Builder>readSeparately("role.admin.create")
                             .byDefault("*")
                             .within("patterns, `none`")
-                            .described("The queues and topics that a role may create."),
+                            .described("The queues and topics that an admin may create."),
                     ConfigKey.<Builder>readSeparately("role.manager.send")
                             .byDefault("*")
                             .within("patterns, `none`")
@@ -129,8 +130,8 @@ final class AmqpSettings {
                     ConfigKey.withoutComment("redelivery.delay.first", Value.DURATION, Builder::redeliveryDelayFirst)
                             .byDefault(DEFAULTS.redeliveryDelayFirst())
                             .within("`0` to `1d`")
-                            .described("The delay after a message's first failed delivery. The other two settings do"
-                                    + " not affect it."),
+                            .described(
+                                    "The delay after a message's first failed delivery. The other `redelivery` keys do not affect it."),
                     ConfigKey.withoutComment("lease", Value.DURATION, Builder::lease)
                             .byDefault(DEFAULTS.lease())
                             .within("`1s` to `1h`")

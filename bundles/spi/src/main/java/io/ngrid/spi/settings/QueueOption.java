@@ -20,7 +20,8 @@ public final class QueueOption<T> {
                         parser,
                         queue -> get(queue.deliveries()),
                         (queue, value) -> queue.with(with(queue.deliveries(), value)))
-                .byKey();
+                .byKey()
+                .orNone();
     }
 
     /** Its entry in {@link Settings#QUEUE}. */

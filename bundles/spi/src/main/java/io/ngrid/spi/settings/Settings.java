@@ -135,7 +135,6 @@ public final class Settings {
                             .setting()
                             .described(
                                     "Maximum number of dead letters, beyond which the oldest are dropped; none for no limit.")
-                            .orNone()
                             .fromLevel(12)
                             .storedAtBit(8),
                     delivery(
@@ -189,7 +188,7 @@ public final class Settings {
                                     DeliverySettings::redeliveryDelay,
                                     DeliverySettings::withRedeliveryDelay)
                             .described(
-                                    "Pause after the second failed delivery to a JMS or AMQP client; none for that of the server.")
+                                    "Pause after the second failed delivery to a JMS or AMQP client; none selects the server's value.")
                             .orNone()
                             .fromLevel(11)
                             .storedAtBit(4),
@@ -199,15 +198,14 @@ public final class Settings {
                                     REDELIVERY_DELAY,
                                     DeliverySettings::redeliveryDelayMax,
                                     DeliverySettings::withRedeliveryDelayMax)
-                            .described("Limit up to which that pause doubles; none for that of the server.")
+                            .described("Limit up to which redelivery.delay doubles; none selects the server's value.")
                             .orNone()
                             .fromLevel(11)
                             .storedAtBit(5),
                     REDELIVERY_DELAY_FIRST
                             .setting()
                             .described(
-                                    "Pause after the first failed delivery to a JMS or AMQP client; none for that of the server.")
-                            .orNone()
+                                    "Pause after the first failed delivery to a JMS or AMQP client; none selects the server's value.")
                             .fromLevel(12)
                             .storedAtBit(9),
                     delivery(

@@ -36,7 +36,8 @@ final class Lines {
     private Lines() {}
 
     static String of(Finding finding) {
-        return Printable.of(finding.severity() + ": " + finding.summary() + " " + finding.advice());
+        return Printable.of(finding.severity() + ": " + finding.summary()
+                + (finding.summary().endsWith(".") ? " " : ". ") + finding.advice());
     }
 
     static String of(NodeSummary node) {

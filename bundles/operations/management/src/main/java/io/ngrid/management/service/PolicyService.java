@@ -155,7 +155,8 @@ record PolicyService(NodeView view, Gateways gateways, Audit audit) implements P
                     }
                     view.managedNode().changeQueue(change.after());
                     catalog.publish();
-                    return ("applied policy " + change.policy() + " " + change.differences()).strip();
+                    return ("applied policy " + change.policy() + " " + change.differences()).strip()
+                            + (change.effects().isEmpty() ? "" : "; " + change.effects());
                 }));
     }
 

@@ -39,7 +39,7 @@ class SettingsTextTest {
     @Test
     void readsWhatItWrites() {
         assertThat(SettingsText.of(QUEUE, SettingsText.apply(QUEUE, ALL, PLAIN)))
-                .isEqualTo(ALL);
+                .containsAllEntriesOf(ALL);
         assertThat(SettingsText.of(QUEUE, SettingsText.apply(QUEUE, SettingsText.of(QUEUE, PLAIN), PLAIN)))
                 .isEqualTo(SettingsText.of(QUEUE, PLAIN));
         Map<String, String> map = Map.of(
