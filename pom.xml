@@ -190,6 +190,12 @@
         <artifactId>ngrid-node</artifactId>
         <version>${project.parent.version}</version>
       </dependency>
+      <!-- A whole node, for tests: the API, the node, its transport, both cores and the storage. -->
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-services</artifactId>

@@ -43,27 +43,7 @@
     <!-- The tests run the services on a real node. -->
     <dependency>
       <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-node</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-transport</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-election</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-replication</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-nqueue-storage</artifactId>
+      <artifactId>ngrid</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

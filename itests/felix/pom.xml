@@ -110,37 +110,7 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-spi</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-transport</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-election</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-replication</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-nqueue-storage</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-node</artifactId>
+      <artifactId>ngrid</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -175,26 +145,6 @@
           <artifactId>org.osgi.util.tracker</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -42,7 +42,7 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-node</artifactId>
+      <artifactId>ngrid</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -53,26 +53,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-transport</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-election</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-replication</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-nqueue-storage</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

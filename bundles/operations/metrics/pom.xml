@@ -41,32 +41,12 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-node</artifactId>
+      <artifactId>ngrid</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-management</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-transport</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-election</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-replication</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ngrid</groupId>
-      <artifactId>ngrid-nqueue-storage</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
