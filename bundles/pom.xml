@@ -15,6 +15,11 @@
   <name>NGrid :: Bundles</name>
   <description>Shared build settings: annotations, test libraries, OSGi metadata</description>
 
+  <properties>
+    <!-- A bundle that embeds packages of spi sets this property to initialize. -->
+    <ngrid.spiCopies.cleanPhase>none</ngrid.spiCopies.cleanPhase>
+  </properties>
+
   <modules>
     <module>codecs/kryo</module>
     <module>api</module>
@@ -150,6 +155,28 @@
                     </includes>
                   </filter>
                 </filters>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-clean-plugin</artifactId>
+          <executions>
+            <execution>
+              <!-- bnd copies packages of spi to target/classes, and never replaces an outdated copy. -->
+              <id>copies-of-spi</id>
+              <phase>${ngrid.spiCopies.cleanPhase}</phase>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <configuration>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets>
+                  <fileset>
+                    <directory>${project.build.outputDirectory}/io/ngrid/spi</directory>
+                  </fileset>
+                </filesets>
               </configuration>
             </execution>
           </executions>

@@ -15,6 +15,10 @@
   <name>NGrid :: Services</name>
   <description>Registers the DistributedQueue and DistributedMap services</description>
 
+  <properties>
+    <ngrid.spiCopies.cleanPhase>initialize</ngrid.spiCopies.cleanPhase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>
@@ -60,28 +64,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- bnd copies packages of spi to target/classes, and never replaces an outdated copy. -->
-            <id>copies-of-spi</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}/io/ngrid/spi</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

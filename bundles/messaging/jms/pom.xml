@@ -16,6 +16,10 @@
   <name>NGrid :: JMS</name>
   <description>A pooled javax.jms.ConnectionFactory for the node of a Karaf container</description>
 
+  <properties>
+    <ngrid.spiCopies.cleanPhase>initialize</ngrid.spiCopies.cleanPhase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>
