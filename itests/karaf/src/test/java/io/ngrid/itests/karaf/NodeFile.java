@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.Dictionary;
 import java.util.Hashtable;
@@ -64,7 +65,9 @@ final class NodeFile implements AutoCloseable {
                 .registerService(ConfigurationListener.class, event -> updated.add(event.getPid()), null);
         try {
             awaitEarlierEvents(updated);
-            Files.writeString(FILE, text);
+            // Karaf could otherwise read a half-written file, and write that configuration back over the new text.
+            Path complete = Files.writeString(FILE.resolveSibling("io.ngrid.node.new"), text);
+            Files.move(complete, FILE, StandardCopyOption.ATOMIC_MOVE);
             await("the configuration update to " + text)
                     .atMost(Containers.TIMEOUT)
                     .until(() -> PID.equals(updated.poll()) && isApplied(wanted));
