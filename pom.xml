@@ -92,8 +92,10 @@
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <!-- For test JVMs, plain nodes and Karafs. The default metaspace size causes full collections while classes load. -->
-    <ngrid.test.memoryOptions>-XX:MetaspaceSize=192m ${ngrid.test.hugePages}</ngrid.test.memoryOptions>
-    <!-- .ci/run sets this option if the kernel supports it. -->
+    <ngrid.test.memoryOptions>-XX:MetaspaceSize=192m ${ngrid.test.hugePages} ${ngrid.test.verifier}</ngrid.test.memoryOptions>
+    <!-- Bytecode verification slows the start of every JVM, so only the profiles ci and full keep it. -->
+    <ngrid.test.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ngrid.test.verifier>
+    <!-- .mvn/prepare sets this option if the kernel supports it. -->
     <ngrid.test.hugePages/>
     <ngrid.test.seed>1</ngrid.test.seed>
     <!-- The percentage of its tries that a property test runs. The profile ci runs more, and the profile full all. -->
@@ -102,10 +104,16 @@
     <!-- The profile ci adds the tests with the tag "slow", and the profile full also those with the tag "full". -->
     <ngrid.test.excludedTags>slow,full</ngrid.test.excludedTags>
     <!-- Surefire and Failsafe read these. A test's output goes to CLASS-output.txt, next to its report. -->
-    <forkCount>2</forkCount>
+    <forkCount>1</forkCount>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- The profiles ci and full use this many JVMs per module, because slow tests mostly wait. Each JVM loads and compiles the code again. -->
+    <ngrid.test.slowForks>2</ngrid.test.slowForks>
     <!-- Left empty for an agent such as JaCoCo, which sets it in an earlier phase. -->
     <argLine/>
+
+    <!-- The phase none also saves the download and the start of the plugin, which a skip option would not. -->
+    <ngrid.javadoc.phase>none</ngrid.javadoc.phase>
+    <ngrid.sources.phase>package</ngrid.sources.phase>
 
     <ngrid.compiler.nullaway>ERROR</ngrid.compiler.nullaway>
     <!-- Error Prone's warnings fail no build, and take much of its time. The profile full shows them. -->
@@ -633,23 +641,6 @@
 
   <profiles>
     <profile>
-      <!-- These projects have no parent, so the demo could not skip their tests. -->
-      <id>tutorials</id>
-      <activation>
-        <property>
-          <name>!demo</name>
-        </property>
-      </activation>
-      <modules>
-        <module>bundles/examples/first-queue</module>
-        <module>bundles/examples/retries</module>
-        <module>bundles/examples/template</module>
-        <module>bundles/examples/exactly-once</module>
-        <module>bundles/examples/billing</module>
-        <module>bundles/examples/plain-osgi</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- Tests use file names beyond ASCII, which a JVM on Linux rejects in the POSIX locale. -->
       <id>utf-8-locale</id>
       <activation>
@@ -683,9 +674,20 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the slow tests. .ci/run uses it. -->
+      <!-- Adds the slow tests, the tutorials and Javadoc. .ci/run uses it. -->
       <id>ci</id>
+      <modules>
+        <module>bundles/examples/first-queue</module>
+        <module>bundles/examples/retries</module>
+        <module>bundles/examples/template</module>
+        <module>bundles/examples/exactly-once</module>
+        <module>bundles/examples/billing</module>
+        <module>bundles/examples/plain-osgi</module>
+      </modules>
       <properties>
+        <forkCount>${ngrid.test.slowForks}</forkCount>
+        <ngrid.javadoc.phase>package</ngrid.javadoc.phase>
+        <ngrid.test.verifier/>
         <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
         <ngrid.test.tries>40</ngrid.test.tries>
       </properties>
@@ -693,7 +695,18 @@
     <profile>
       <!-- Also adds mutants, model checking, soak tests and benchmark smoke tests. It follows the profile ci, so that it overrides it. -->
       <id>full</id>
+      <modules>
+        <module>bundles/examples/first-queue</module>
+        <module>bundles/examples/retries</module>
+        <module>bundles/examples/template</module>
+        <module>bundles/examples/exactly-once</module>
+        <module>bundles/examples/billing</module>
+        <module>bundles/examples/plain-osgi</module>
+      </modules>
       <properties>
+        <forkCount>${ngrid.test.slowForks}</forkCount>
+        <ngrid.javadoc.phase>package</ngrid.javadoc.phase>
+        <ngrid.test.verifier/>
         <ngrid.test.excludedTags/>
         <ngrid.test.tries>100</ngrid.test.tries>
         <ngrid.test.seed/>
@@ -887,7 +900,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Ddemo builds only the product, without tests and linters, and runs the demo. -->
+      <!-- ./mvnw -Ddemo builds only the product, without tests and source jars. .mvn/demo then runs the demo. -->
       <id>demo</id>
       <activation>
         <property>
@@ -896,7 +909,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <ngrid.sources.phase>none</ngrid.sources.phase>
       </properties>
       <build>
         <defaultGoal>package</defaultGoal>

@@ -242,6 +242,7 @@ Import-Package: ${ngrid-imports}, *
         <executions>
           <execution>
             <id>sources</id>
+            <phase>${ngrid.sources.phase}</phase>
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
@@ -260,6 +261,7 @@ Import-Package: ${ngrid-imports}, *
         <executions>
           <execution>
             <id>javadoc</id>
+            <phase>${ngrid.javadoc.phase}</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -291,4 +293,15 @@ Import-Package: ${ngrid-imports}, *
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The first checks of .ci/run need the bundles, but not their tests or source jars. -->
+      <id>first-checks</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <ngrid.sources.phase>none</ngrid.sources.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

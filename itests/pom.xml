@@ -54,11 +54,6 @@
       </activation>
       <modules>
         <module>simulation</module>
-        <module>model</module>
-        <module>fuzz</module>
-        <module>sizes</module>
-        <module>power</module>
-        <module>benchmarks</module>
         <module>architecture</module>
         <module>contracts</module>
         <module>felix</module>
@@ -66,6 +61,39 @@
         <module>processes</module>
         <module>karaf</module>
       </modules>
+    </profile>
+    <!-- The default build leaves out these modules. Their scripts in bin select the profile ci. -->
+    <profile>
+      <id>ci</id>
+      <modules>
+        <module>model</module>
+        <module>fuzz</module>
+        <module>sizes</module>
+        <module>power</module>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>full</id>
+      <modules>
+        <module>model</module>
+        <module>fuzz</module>
+        <module>sizes</module>
+        <module>power</module>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- The demo compiles no tests, so empty jars of testlog and testkit are enough. -->
+      <id>demo</id>
+      <activation>
+        <property>
+          <name>demo</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
     </profile>
   </profiles>
 </project>

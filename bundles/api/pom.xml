@@ -15,6 +15,10 @@
   <name>NGrid :: API</name>
   <description>The public API: queues, maps, node, codecs and exceptions</description>
 
+  <properties>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.esotericsoftware</groupId>

@@ -14,6 +14,10 @@
   <name>NGrid :: Replication</name>
   <description>The replicated log: quorum commit, catch-up, and cluster formation</description>
 
+  <properties>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

@@ -14,6 +14,10 @@
   <name>NGrid :: SPI</name>
   <description>Contracts between the bundles of NGrid: messages, transport, election, replication, storage</description>
 
+  <properties>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

@@ -22,7 +22,7 @@
     <older-netty.version>4.1.130.Final</older-netty.version>
     <spring-boot.version>4.1.0</spring-boot.version>
     <!-- These tests spend much of their time waiting for timeouts. -->
-    <forkCount>3</forkCount>
+    <ngrid.test.slowForks>3</ngrid.test.slowForks>
   </properties>
 
   <dependencies>

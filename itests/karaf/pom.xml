@@ -260,6 +260,7 @@
           <systemPropertyVariables>
             <slf4j.provider>org.slf4j.simple.SimpleServiceProvider</slf4j.provider>
             <karaf.version>${karaf.version}</karaf.version>
+            <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
             <ngrid.assembly>${io.ngrid:ngrid-karaf:tar.gz}</ngrid.assembly>
             <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
             <ngrid.karaf>${org.apache.karaf:apache-karaf:tar.gz}</ngrid.karaf>

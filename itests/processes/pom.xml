@@ -16,11 +16,13 @@
 
   <properties>
     <!-- These tests spend much of their time waiting for timeouts and leases. -->
-    <forkCount>3</forkCount>
+    <ngrid.test.slowForks>3</ngrid.test.slowForks>
     <!-- Compiling takes much of the time of these short-lived processes, so they inline only trivial methods. -->
     <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
     <karaf.oldest.version>4.4.0</karaf.oldest.version>
     <felix.downloads>${project.build.directory}/stock/downloads/org/apache/felix</felix.downloads>
+    <!-- Only slow tests need the stock Karafs and the libraries that are installed into them. -->
+    <ngrid.slowFixtures.phase>none</ngrid.slowFixtures.phase>
   </properties>
 
   <dependencies>
@@ -42,34 +44,6 @@
       <artifactId>ngrid-features</artifactId>
       <version>${project.version}</version>
       <type>kar</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Only orders the build: PlainOsgiIT builds a copy offline. -->
-    <dependency>
-      <groupId>com.example</groupId>
-      <artifactId>plain-osgi</artifactId>
-      <version>1.0.0</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Only orders the build: ManualTutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
-    <dependency>
-      <groupId>com.example</groupId>
-      <artifactId>billing</artifactId>
-      <version>1.0.0</version>
-      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -196,7 +170,7 @@
           <!-- The libraries in the KAR of release ea0598a1, for HotUpgradeIT. These versions never change. -->
           <execution>
             <id>level-5-libraries</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -221,7 +195,7 @@
           <!-- The libraries that the bundles of release 1.6.0 embed, and that its fixtures omit. These versions never change. -->
           <execution>
             <id>level-11-libraries</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -266,7 +240,7 @@
           </execution>
           <execution>
             <id>neighbour-libraries</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -287,7 +261,7 @@
           </execution>
           <execution>
             <id>neighbour-kryo</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -303,7 +277,7 @@
           </execution>
           <execution>
             <id>oldest-karaf</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -315,7 +289,7 @@
           <!-- See KarafHost.DOWNLOADS. The versions are those in the standard features of the two Karafs. -->
           <execution>
             <id>karaf-downloads</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -336,7 +310,7 @@
           </execution>
           <execution>
             <id>stock-karaf</id>
-            <phase>pre-integration-test</phase>
+            <phase>${ngrid.slowFixtures.phase}</phase>
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
@@ -420,6 +394,79 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Only these profiles build the tutorials. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <ngrid.slowFixtures.phase>pre-integration-test</ngrid.slowFixtures.phase>
+      </properties>
+      <dependencies>
+        <!-- Only orders the build: PlainOsgiIT builds a copy offline. -->
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>plain-osgi</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- Only orders the build: ManualTutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>billing</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <ngrid.slowFixtures.phase>pre-integration-test</ngrid.slowFixtures.phase>
+      </properties>
+      <dependencies>
+        <!-- Only orders the build: PlainOsgiIT builds a copy offline. -->
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>plain-osgi</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- Only orders the build: ManualTutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>billing</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

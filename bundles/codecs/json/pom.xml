@@ -15,6 +15,10 @@
   <name>NGrid :: JSON</name>
   <description>The codec json</description>
 
+  <properties>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

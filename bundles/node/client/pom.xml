@@ -16,7 +16,7 @@
 
   <properties>
     <!-- The node waits for this module, and its tests wait for timeouts. -->
-    <forkCount>4</forkCount>
+    <ngrid.test.slowForks>4</ngrid.test.slowForks>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
 
   <properties>
     <ngrid.fixtures.skip>false</ngrid.fixtures.skip>
+    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>

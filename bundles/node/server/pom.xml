@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Most modules wait for this one, and its longest tests wait for timeouts and leases. -->
-    <forkCount>4</forkCount>
+    <ngrid.test.slowForks>4</ngrid.test.slowForks>
   </properties>
 
   <dependencies>

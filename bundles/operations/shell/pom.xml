@@ -15,6 +15,10 @@
   <name>NGrid :: Shell</name>
   <description>Commands of the Karaf shell, scope ngrid</description>
 
+  <properties>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

@@ -14,13 +14,11 @@ import io.ngrid.architecture.planted.replication.core.Stray;
 import io.ngrid.architecture.planted.testing.parts.Entry;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The bundles obey the architecture rules, and each rule detects a deliberate violation. */
-@Tag("slow")
 class ArchitectureRulesTest {
     private static final JavaClasses BUNDLES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -78,6 +78,7 @@ final class Containers {
                 // For Awaitility; the version in KarafTestSupport is too old.
                 mavenBundle("org.hamcrest", "hamcrest").versionAsInProject(),
                 vmOptions("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
+                vmOptions(System.getProperty("ngrid.test.processOptions").split(" +")),
                 editConfigurationFilePut("etc/io.ngrid.node.cfg", "port", "0"));
         return Stream.concat(kept, own).toArray(Option[]::new);
     }

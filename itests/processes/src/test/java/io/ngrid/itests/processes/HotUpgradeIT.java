@@ -39,6 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The procedures of docs/upgrading.md on one {@link ShopCluster}, which starts with the last release. JMS clients outside the containers fail
  * over between the nodes. The last test checks the traffic of all others.
  */
+@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HotUpgradeIT {
     private static final String COMMAND_ACL = "org.apache.karaf.command.acl.ngrid.cfg";
@@ -116,7 +117,6 @@ class HotUpgradeIT {
 
     @Test
     @Order(2)
-    @Tag("slow")
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // seven installations may exceed the default on a busy machine
     void installsAReleaseWithTheSameApiAndReturnsWithoutRestartingApplications() throws Exception {
         Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
@@ -144,7 +144,6 @@ class HotUpgradeIT {
 
     @Test
     @Order(3)
-    @Tag("slow")
     void scriptsUseTheInstalledVersion() throws IOException {
         CLUSTER.checkScripts();
     }
@@ -164,7 +163,6 @@ class HotUpgradeIT {
 
     @Test
     @Order(5)
-    @Tag("slow")
     void survivesTheKillOfAllNodes() throws IOException {
         CLUSTER.killAll();
         CLUSTER.startAll();

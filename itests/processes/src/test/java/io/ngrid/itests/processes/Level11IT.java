@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** This build reads the data directory, the backup and the export of release 1.6.0, and serves its messages to a JMS client. */
-@Tag("slow")
 class Level11IT extends ReleasedDataCases {
     Level11IT() {
         super(LEVEL_11);
@@ -34,6 +33,7 @@ class Level11IT extends ReleasedDataCases {
     }
 
     @Test
+    @Tag("slow")
     void exportImports() throws IOException {
         importCompressedExport();
 

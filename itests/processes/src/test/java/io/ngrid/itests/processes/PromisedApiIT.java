@@ -6,6 +6,7 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.filter.ClassFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
@@ -13,14 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import javassist.CtClass;
+import javassist.Modifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs that were compiled against an earlier release link with this one. Compares the jars with japicmp. */
-@Tag("slow")
 class PromisedApiIT {
     private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
             + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+|jms\\.client\\.[^.]+"
@@ -58,6 +60,9 @@ class PromisedApiIT {
     private static String breaks(List<Path> older, List<Path> newer, String typePattern) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+        Pattern types = Pattern.compile(typePattern);
+        ClassFilter relevant = type -> types.matcher(type.getName()).matches() || mayBeASupertype(type);
+        options.getFilters().getIncludes().add(relevant);
         List<JApiClass> promised = new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
                         .filter(type -> type.getFullyQualifiedName().matches(typePattern))
@@ -71,6 +76,13 @@ class PromisedApiIT {
         Options report = Options.newDefault();
         report.setOutputOnlyBinaryIncompatibleModifications(true);
         return new StdoutOutputGenerator(report, broken).generate();
+    }
+
+    /** A promised type can inherit members from an internal one. Comparing all other classes would take most of the time. */
+    private static boolean mayBeASupertype(CtClass type) {
+        return type.getName().startsWith("io.ngrid.")
+                && !type.getName().contains(".shaded.")
+                && !Modifier.isFinal(type.getModifiers());
     }
 
     private static List<JApiCmpArchive> archives(List<Path> jars) {

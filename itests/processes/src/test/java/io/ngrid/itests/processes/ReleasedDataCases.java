@@ -48,6 +48,7 @@ abstract class ReleasedDataCases {
     }
 
     @Test
+    @Tag("slow")
     void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
         one.unpack(release, "killed");
         start(CURRENT);
@@ -83,6 +84,7 @@ abstract class ReleasedDataCases {
     }
 
     @Test
+    @Tag("slow")
     void backupRestoresOffline() throws IOException {
         NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
         start(CURRENT);
@@ -93,6 +95,7 @@ abstract class ReleasedDataCases {
     }
 
     @Test
+    @Tag("slow")
     void backupRestoresOnline() throws IOException {
         start(CURRENT).query("restore " + backup());
 

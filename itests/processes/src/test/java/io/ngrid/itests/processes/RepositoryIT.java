@@ -91,9 +91,12 @@ class RepositoryIT {
                 "ngrid-nqueue-storage",
                 "ngrid-management",
                 "ngrid-amqp",
-                "ngrid-testing"
+                "ngrid-testing",
+                "ngrid-jms-client",
+                "ngrid-jakarta-jms-client"
             })
-    void aBundleWithPublicClassesHasJavadoc(String artifact) throws IOException {
+    @Tag("slow") // The default build generates no Javadoc.
+    void anArtifactWithPublicClassesHasJavadoc(String artifact) throws IOException {
         assertThat(sibling(jar(artifact), "-javadoc.jar")).exists();
     }
 
@@ -101,7 +104,6 @@ class RepositoryIT {
     @ValueSource(strings = {"ngrid-jms-client", "ngrid-jakarta-jms-client"})
     void aClientLibraryIsPublishedCompletely(String artifact) throws IOException {
         aBundleHasItsPomSourcesAndLicences(artifact);
-        assertThat(sibling(jar(artifact), "-javadoc.jar")).exists();
         assertThat(sibling(jar("ngrid-bom"), ".pom")).content().contains(">" + artifact + "<");
     }
 
