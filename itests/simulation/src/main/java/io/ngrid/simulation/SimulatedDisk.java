@@ -198,13 +198,14 @@ final class SimulatedDisk implements Disk {
             return file.read(target, position);
         }
 
+        /** Compares the buffer with itself, shifted by one byte, which is much faster than reading each byte. */
         private static boolean isZero(ByteBuffer source) {
-            for (int i = source.position(); i < source.limit(); i++) {
-                if (source.get(i) != 0) {
-                    return false;
-                }
+            if (!source.hasRemaining()) {
+                return true;
             }
-            return true;
+            int first = source.position();
+            int rest = source.remaining() - 1;
+            return source.get(first) == 0 && source.slice(first, rest).equals(source.slice(first + 1, rest));
         }
 
         @Override
