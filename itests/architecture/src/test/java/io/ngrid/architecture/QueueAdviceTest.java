@@ -62,6 +62,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Provokes messages about queues, maps and locks, runs the commands that they print, and expects the problem to end without other losses. */
+@Tag("slow")
 class QueueAdviceTest {
     private static final String AMQP_BUNDLE = "io.ngrid.amqp [57]";
     private static final int MIB = 1 << 20;
@@ -259,7 +260,6 @@ class QueueAdviceTest {
     }
 
     @Test
-    @Tag("slow")
     void breakingTheLockOfAnOverdueSingletonStartsAnotherInstance() throws Exception {
         Semaphore mayStop = new Semaphore(0);
         BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
@@ -294,7 +294,6 @@ class QueueAdviceTest {
     }
 
     @Test
-    @Tag("slow")
     void closingTheConnectionOfAHungClientRedeliversItsMessage() throws Exception {
         NGridConnectionFactory factory = serve(AmqpConfig.builder());
         JMSContext healthy = connect(factory, JMSContext.AUTO_ACKNOWLEDGE);

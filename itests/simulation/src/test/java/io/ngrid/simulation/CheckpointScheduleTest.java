@@ -78,6 +78,7 @@ class CheckpointScheduleTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void heldLockCausesFewWrites(boolean restarted) {
         startWithMap(4);
         if (restarted) {

@@ -100,6 +100,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag("slow")
     void H16_convergesWhenReceiverCrashesDuringTransfer() {
         for (long seed = 10; seed <= 12; seed++) {
             SimulatedCluster cluster = cluster(seed);
@@ -205,6 +206,7 @@ class SnapshotTest {
 
     /** The next leader has a different checkpoint, so the transfer restarts from the beginning. */
     @Test
+    @Tag("slow")
     void H16_convergesWhenLeaderCrashesDuringTransfer() {
         for (long seed = 20; seed <= 22; seed++) {
             SimulatedCluster cluster = new SimulatedCluster(5, 0, seed);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Joram's conformance tests for both JMS APIs, with NGrid's client libraries and with stock Qpid JMS. Each run needs its own cluster, because the client IDs are fixed.
  */
+@Tag("slow")
 class JoramIT {
     private static final int TESTS = 196;
     private static final List<Run> RUNS = new ArrayList<>();
@@ -47,7 +48,6 @@ class JoramIT {
 
     /** They run at the same time, because they mostly wait. */
     @TestFactory
-    @Tag("slow")
     Stream<DynamicContainer> conformsWithTheOtherClients() throws Exception {
         return tests(
                 start(ClientLibrary.JAKARTA, false),
