@@ -7,9 +7,9 @@ name: ngrid
 
 x-environment: &environment
   NGRID_PEERS: node-1:7400, node-2:7400, node-3:7400
-  # For a Prometheus on this network. The console still accepts only loopback connections; see docs/deployment.md.
+  # For a Prometheus on this network. The console still accepts only loopback connections; see docs/operate/deployment.md.
   NGRID_HTTP_HOST: 0.0.0.0
-  # AMQP with TLS, for clients on this network. They need a user; see docs/deployment.md.
+  # AMQP with TLS, for clients on this network. They need a user; see docs/operate/deployment.md.
   NGRID_AMQP_HOST: 0.0.0.0
   NGRID_AMQP_PORT: 5671
   NGRID_AMQP_STRICT_ACCESS: "true"

@@ -1,4 +1,4 @@
-# Three nodes with TLS. Create the secrets ngrid-tls and ngrid-admin, and set the image first: see docs/deployment.md.
+# Three nodes with TLS. Create the secrets ngrid-tls and ngrid-admin, and set the image first: see docs/operate/deployment.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -146,7 +146,7 @@ spec:
             # For the probes and Prometheus. The console still accepts only loopback connections, as from kubectl port-forward.
             - name: NGRID_HTTP_HOST
               value: 0.0.0.0
-            # AMQP with TLS. Clients need a user; see docs/deployment.md.
+            # AMQP with TLS. Clients need a user; see docs/operate/deployment.md.
             - name: NGRID_AMQP_HOST
               value: 0.0.0.0
             - name: NGRID_AMQP_PORT

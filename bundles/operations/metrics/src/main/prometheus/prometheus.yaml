@@ -1,4 +1,4 @@
-# A Prometheus configuration for nodes at fixed addresses. See docs/metrics.md.
+# A Prometheus configuration for nodes at fixed addresses. See docs/operate/metrics.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the code examples of docs/nqueue.md and checks that the page matches them. */
+/** Runs the code examples of docs/java/nqueue.md and checks that the page matches them. */
 class NQueueGuideTest {
     @TempDir
     Path directory;
@@ -93,7 +93,7 @@ class NQueueGuideTest {
         Path module = Files.exists(Path.of("src/test")) ? Path.of("") : Path.of("bundles/nqueue-storage");
         String code = normalize(Files.readString(
                 module.resolve("src/test/java/io/ngrid/storage").resolve("NQueueGuideTest.java")));
-        String[] parts = Files.readString(module.toAbsolutePath().resolve("../../docs/nqueue.md"))
+        String[] parts = Files.readString(module.toAbsolutePath().resolve("../../docs/java/nqueue.md"))
                 .split("```", -1);
         List<String> shown = new ArrayList<>();
         for (int i = 1; i < parts.length; i += 2) {

@@ -1,4 +1,4 @@
-// The results of the HTTP API, as described in docs/http-api.md, and the contract between the frame and its views.
+// The results of the HTTP API, as described in docs/reference/http-api.md, and the contract between the frame and its views.
 
 /** @typedef {"viewer" | "manager" | "admin"} Role */
 /** @typedef {{user: string, role: Role, routes: string[]}} Session */

@@ -66,14 +66,14 @@ class DocumentationTest {
     void indexLinksToEveryPage() {
         assertThat(read("README.md")).contains("(docs/README.md)");
         assertThat(read("docs/README.md"))
-                .contains(Manual.files("docs/(?!README).+\\.md").stream()
-                        .map(page -> "(" + Manual.name(page).substring("docs/".length()) + ")")
+                .contains(Manual.files("docs/.+/.+\\.md").stream()
+                        .map(page -> "(" + Manual.name(page).substring(" docs/java/".length()) + ")")
                         .toList());
     }
 
     @Test
     void onlyTwoUserPagesNameLevelsOrCommits() {
-        assertThat(Manual.files("README\\.md|docs/(?!internals/|upgrading|versions).+\\.md"))
+        assertThat(Manual.files("README\\.md|docs/(?!internals/|operate/upgrad|reference/versions).+\\.md"))
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(matches(LEVEL_OR_COMMIT, read(page)))
                         .as(Manual.name(page))
@@ -88,14 +88,14 @@ class DocumentationTest {
                 .group(1);
         assertThat(read("bundles/libraries/bom/pom.xml"))
                 .containsIgnoringWhitespaces("ngrid-api</artifactId><version>" + api + "<");
-        assertThat(read("docs/versions.md")).contains("| " + api + " |");
+        assertThat(read("docs/reference/versions.md")).contains("| " + api + " |");
     }
 
     @Test
     void everySinceNamesARelease() {
         Pattern since = Pattern.compile("@since (\\d+\\.\\d+)");
 
-        assertThat(read("docs/versions.md"))
+        assertThat(read("docs/reference/versions.md"))
                 .contains(Manual.files("bundles/.*/src/main/.*\\.java").stream()
                         .flatMap(file -> matches(since, read(file)).stream())
                         .map(match -> "\n| " + match.group(1) + ".0")
@@ -111,14 +111,14 @@ class DocumentationTest {
 
     @Test
     void troubleshootingQuotesExistingMessages() {
-        assertThat(missingMessages(read("docs/troubleshooting.md"))).isEmpty();
+        assertThat(missingMessages(read("docs/operate/troubleshooting.md"))).isEmpty();
     }
 
     @Test
     void reportsBrokenLinks() {
         String page = """
                 # One, `two` & three
-                [a](#one-two--three) [b](#four) [c](../maps.md#listeners) [d](storage.md#none) [e](none.md) [f](https://none)
+                [a](#one-two--three) [b](#four) [c](../java/maps.md#listeners) [d](storage.md#none) [e](none.md) [f](https://none)
                 ```
                 [g](none)
                 ```

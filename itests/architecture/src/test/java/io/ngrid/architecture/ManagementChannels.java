@@ -123,7 +123,7 @@ final class ManagementChannels implements AutoCloseable {
         beans.forEach((bean, instance) -> Stream.of(instance.getMBeanInfo().getOperations())
                 .forEach(operation -> names.add(operation(bean + "." + operation.getName()))));
         Pattern.compile("(?m)^\\| `((?:GET|POST) [^`]+)` \\|")
-                .matcher(Files.readString(Path.of("../../docs/http-api.md")))
+                .matcher(Files.readString(Path.of("../../docs/reference/http-api.md")))
                 .results()
                 .forEach(row -> names.add(row.group(1)));
         return names;

@@ -33,7 +33,7 @@ class ManualExamplesTest {
     @Test
     void examplesCompile() throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (Path page : Manual.files("README\\.md|docs/[^/]+\\.md|bundles/.*README\\.md")) {
+        for (Path page : Manual.files("README\\.md|docs/(?!internals/|tutorials/).+\\.md|bundles/.*README\\.md")) {
             sources.addAll(extract(Manual.name(page), Manual.read(page)));
         }
 

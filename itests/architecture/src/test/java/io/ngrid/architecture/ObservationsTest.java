@@ -20,7 +20,7 @@ class ObservationsTest {
 
     @Test
     void everyEventOfTheManualIsObserved() {
-        Set<String> events = names("`([a-z]+(?:-[a-z]+)+)`", Manual.read("docs/audit.md"));
+        Set<String> events = names("`([a-z]+(?:-[a-z]+)+)`", Manual.read("docs/operate/audit.md"));
         events.addAll(names("\\bevents? `([a-z]+(?:-[a-z]+)+)`", manual()));
 
         assertThat(observed("event")).as("the events in @Observes").isEqualTo(events);
@@ -28,7 +28,7 @@ class ObservationsTest {
 
     @Test
     void everyFindingOfTheManualIsObserved() {
-        String page = Manual.read("docs/monitoring.md");
+        String page = Manual.read("docs/operate/monitoring.md");
         String section = page.substring(page.indexOf("## Findings"), page.indexOf("## Latencies"));
         Set<String> findings = names("`([a-z-]+)`", String.join("", names("(?m)^- ([^:]+):", section)));
         findings.addAll(names("\\bfindings?\\s`([a-z-]+)`", manual()));

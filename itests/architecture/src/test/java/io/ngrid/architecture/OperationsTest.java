@@ -36,7 +36,7 @@ class OperationsTest {
         assertThat(Manual.files("bundles/.*/src/main/.*MXBean\\.java")).hasSameSizeAs(MBEANS);
         assertThat(MBEANS)
                 .allSatisfy(mbean ->
-                        assertThat(Manual.read("docs/jmx.md")).contains("`io.ngrid:type=" + type(mbean) + ","));
+                        assertThat(Manual.read("docs/reference/jmx.md")).contains("`io.ngrid:type=" + type(mbean) + ","));
         assertThat(MBEANS.stream()
                         .flatMap(mbean -> operations(mbean).map(method -> type(mbean) + "." + method.getName())))
                 .containsExactlyInAnyOrderElementsOf(declared(Operation::jmx));
@@ -45,14 +45,14 @@ class OperationsTest {
     /** {@link ReferencePageTest} compares that page with the command classes. */
     @Test
     void declaresEveryCommand() {
-        assertThat(firstCells("docs/reference.md", "ngrid:([a-z-]+)"))
+        assertThat(firstCells("docs/reference/commands.md", "ngrid:([a-z-]+)"))
                 .containsExactlyInAnyOrderElementsOf(declared(Operation::shell));
     }
 
     /** The console's RoutesTest compares the table with the real routes. */
     @Test
     void everyRouteIsInTheManual() {
-        assertThat(firstCells("docs/http-api.md", "((?:GET|POST) (?!login|session|logout)[a-z/-]+)"))
+        assertThat(firstCells("docs/reference/http-api.md", "((?:GET|POST) (?!login|session|logout)[a-z/-]+)"))
                 .containsExactlyInAnyOrderElementsOf(declared(Operation::http));
     }
 

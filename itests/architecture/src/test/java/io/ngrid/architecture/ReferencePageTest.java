@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference.md lists exactly the commands and options of the product. */
+/** docs/reference/commands.md lists exactly the commands and options of the product. */
 class ReferencePageTest {
     private static final String COMMAND = "org.apache.karaf.shell.api.action.Command";
     private static final String OPTION = "org.apache.karaf.shell.api.action.Option";
@@ -23,7 +23,7 @@ class ReferencePageTest {
     private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\| `ngrid:([a-z-]+)([^`]*)`");
     private static final Pattern OPTION_NAME = Pattern.compile("--[a-z-]+");
 
-    private final String page = read("docs/reference.md");
+    private final String page = read("docs/reference/commands.md");
 
     @Test
     void listsEveryCommandWithItsOptions() {

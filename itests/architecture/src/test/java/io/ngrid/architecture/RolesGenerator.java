@@ -26,15 +26,15 @@ record RolesGenerator(GeneratedFiles files) {
             mbean(mbean, mbeanRows);
         }
         files.putBlock(
-                "docs/jmx.md", "operations", GeneratedFiles.table(List.of("operations", "role"), mbeanRows.stream()));
+                "docs/reference/jmx.md", "operations", GeneratedFiles.table(List.of("operations", "role"), mbeanRows.stream()));
         files.putBlock(
-                "docs/roles.md",
+                "docs/reference/roles.md",
                 "operations",
                 GeneratedFiles.table(
                         List.of("role", "command", "JMX", "HTTP"),
                         Operations.ALL.stream().map(RolesGenerator::row)));
-        roleColumn("docs/reference.md", "ngrid:([a-z-]+)[^`]*", Operations::roleOfCommand);
-        roleColumn("docs/http-api.md", "((?:GET|POST) (?!login|session|logout)[a-z/-]+)", Operations::roleOfRoute);
+        roleColumn("docs/reference/commands.md", "ngrid:([a-z-]+)[^`]*", Operations::roleOfCommand);
+        roleColumn("docs/reference/http-api.md", "((?:GET|POST) (?!login|session|logout)[a-z/-]+)", Operations::roleOfRoute);
     }
 
     private void mbean(Class<?> mbean, List<List<String>> rows) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SetVersionTest {
     private static final String SCRIPT = ".ci/set-version";
     private static final List<Path> FILES =
-            Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(tutorials/)?[^/]+\\.md"
+            Manual.files("(?!.*/src/)(.*/)?pom\\.xml|README\\.md|docs/(?!internals/).+\\.md"
                     + "|bundles/api/bnd\\.bnd|bundles/[\\w/]+/src/main/java/io/ngrid/\\w+/package-info\\.java");
     private static final String CURRENT = Manual.matches(
                     Pattern.compile("(?m)^  <version>(.*)</version>"), Manual.read("pom.xml"))
@@ -52,9 +52,9 @@ class SetVersionTest {
                     .doesNotContainPattern("ngrid[a-z-]*[-/]" + old);
         }
         assertThat(copy.resolve("pom.xml")).content().contains("\n  <version>91.2.3</version>");
-        assertThat(copy.resolve("docs/plain-java.md")).content().contains("<version>91.2.3</version>");
-        assertThat(copy.resolve("docs/nqueue.md")).content().contains("<version>91.2.3</version>");
-        assertThat(copy.resolve("docs/upgrading.md")).content().contains("### Upgrading from before 1.5.0");
+        assertThat(copy.resolve("docs/java/plain-java.md")).content().contains("<version>91.2.3</version>");
+        assertThat(copy.resolve("docs/java/nqueue.md")).content().contains("<version>91.2.3</version>");
+        assertThat(copy.resolve("docs/operate/upgrading.md")).content().contains("### Upgrading from before 1.5.0");
         assertThat(copy.resolve("docs/tutorials/cluster.md")).content().contains("ngrid-karaf-91.2.3.tar.gz");
         assertThat(copy.resolve("bundles/examples/template/pom.xml")).content().contains("<version>91.2.3</version>");
     }

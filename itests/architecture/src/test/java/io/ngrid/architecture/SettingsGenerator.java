@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Derives the shipped configuration files, the OSGi metatypes and the manual's tables from the tables of settings. */
 record SettingsGenerator(GeneratedFiles files) {
-    private static final String PAGE = "docs/configuration.md";
+    private static final String PAGE = "docs/reference/configuration.md";
     private static final String NAME = "name";
 
     void generate() throws ReflectiveOperationException {

@@ -84,7 +84,7 @@ class ShippedFilesTest {
 
     /** Reads the keys and defaults from the first two columns of a section's tables. */
     private static Map<String, String> page(String section) throws IOException {
-        String page = Files.readString(Manual.ROOT.resolve("docs/configuration.md"));
+        String page = Files.readString(Manual.ROOT.resolve("docs/reference/configuration.md"));
         String text = page.split("\n## " + section + "\n", 2)[1].split("\n## ", 2)[0];
         Map<String, String> settings = new TreeMap<>();
         for (String line : text.lines().toList()) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AlertRulesTest {
     static final Path RULES = Path.of("src/main/prometheus/ngrid-alerts.yaml");
-    static final Path MANUAL = Path.of("../../../docs/metrics.md");
+    static final Path MANUAL = Path.of("../../../docs/operate/metrics.md");
     private static final Path CASES = Path.of("src/test/prometheus/ngrid-alerts-test.yaml");
 
     @Test

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param shippedValue the text in the file of a new installation
  * @param range the allowed values, in Markdown
  * @param choices all allowed values, if they can be listed
- * @param meaning whole sentences in Markdown, with links relative to docs/configuration.md
+ * @param meaning whole sentences in Markdown, with links relative to docs/reference/configuration.md
  * @param <B> the builder of the configuration
  */
 public record ConfigKey<B>(

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the same applications against ActiveMQ, with its own client, and against NGrid. The differences are the table of docs/activemq.md. */
+/** Runs the same applications against ActiveMQ, with its own client, and against NGrid. The differences are the table of docs/jms/activemq.md. */
 class ActiveMqComparisonTest {
     private static final List<Scenario> SCENARIOS = Stream.of(
                     FailureScenarios.ALL, CamelScenarios.ALL, SpringScenarios.ALL, ConventionScenarios.ALL)

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs each program of docs/amqp-clients.md in its own process, against three nodes. */
+/** Runs each program of docs/jms/clients.md in its own process, against three nodes. */
 @Tag("slow")
 class ClientExamplesTest {
     private static final String PYTHON = "/usr/bin/python3";

@@ -13,9 +13,9 @@ import javax.tools.ToolProvider;
 
 /** Takes the complete programs from the manual, so that the tests run exactly its text. */
 final class Example {
-    static final String CLIENTS = "amqp-clients.md";
-    static final String JNDI = "jndi.md";
-    static final String ACTIVEMQ = "activemq.md";
+    static final String CLIENTS = "jms/clients.md";
+    static final String JNDI = "jms/jndi.md";
+    static final String ACTIVEMQ = "jms/activemq.md";
 
     /** Below this module, where Node.js finds rhea. */
     private static final Path DIRECTORY = Path.of("target");

@@ -3,7 +3,7 @@ package io.ngrid.itests.amqp;
 /**
  * An application that {@link ActiveMqComparisonTest} runs against both brokers, and what it must observe, as text.
  *
- * @param row the first cell of the row in docs/activemq.md that describes the difference, or null if there is none
+ * @param row the first cell of the row in docs/jms/activemq.md that describes the difference, or null if there is none
  */
 record Scenario(String name, Steps steps, String row, String activeMq, String ngrid) {
     interface Steps {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The Karafs in the table of docs/hosts.md. */
+/** The Karafs in the table of docs/operate/hosts.md. */
 @Tag("slow")
 class HostsIT {
     private static final String PROMPT = "karaf@root()> ";

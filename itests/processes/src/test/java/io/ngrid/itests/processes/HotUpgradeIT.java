@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The procedures of docs/upgrading.md on one {@link ShopCluster}, which starts with the last release. JMS clients outside the containers fail
+ * The procedures of docs/operate/upgrading.md on one {@link ShopCluster}, which starts with the last release. JMS clients outside the containers fail
  * over between the nodes. The last test checks the traffic of all others.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

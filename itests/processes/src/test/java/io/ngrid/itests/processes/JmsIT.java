@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The features ngrid-amqp, ngrid-jms and ngrid-jakarta-jms in one stock Karaf, with the examples of docs/jms.md. */
+/** The features ngrid-amqp, ngrid-jms and ngrid-jakarta-jms in one stock Karaf, with the examples of docs/jms/karaf.md. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class JmsIT {

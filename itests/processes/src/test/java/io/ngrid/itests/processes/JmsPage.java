@@ -13,7 +13,7 @@ import javax.tools.ToolProvider;
 
 /** The examples of a page about JMS. */
 enum JmsPage {
-    MANUAL("docs/jms.md"),
+    MANUAL("docs/jms/karaf.md"),
     INTERNALS("docs/internals/jms.md");
 
     private final String page;

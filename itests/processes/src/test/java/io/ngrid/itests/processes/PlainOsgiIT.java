@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds and runs the example of docs/plain-osgi.md. */
+/** Builds and runs the example of docs/java/plain-osgi.md. */
 @Tag("slow")
 class PlainOsgiIT {
     private final int[] ports = Ports.free(3);

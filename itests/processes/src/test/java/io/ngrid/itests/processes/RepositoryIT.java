@@ -172,7 +172,7 @@ class RepositoryIT {
     @Test
     @Tag("slow")
     void theProgramOfThePlainJavaGuideRuns(@TempDir Path directory) throws IOException {
-        List<TutorialBlock> blocks = TutorialBlock.parse(Path.of("../../docs/plain-java.md"));
+        List<TutorialBlock> blocks = TutorialBlock.parse(Path.of("../../docs/java/plain-java.md"));
         Path source = directory.resolve("source/shop");
         String program = "src/main/java/com/acme/Shop.java";
         Files.createDirectories(source.resolve(program).getParent());

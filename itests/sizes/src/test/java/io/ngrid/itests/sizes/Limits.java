@@ -2,7 +2,7 @@ package io.ngrid.itests.sizes;
 
 import java.time.Duration;
 
-/** The values of {@code docs/limits.md}. They are repeated here, so that lowering a constant of the product fails the test. */
+/** The values of {@code docs/reference/limits.md}. They are repeated here, so that lowering a constant of the product fails the test. */
 final class Limits {
     static final int MIB = 1 << 20;
     static final int MAX_BYTES = 8 * MIB;

@@ -1,5 +1,5 @@
 /**
- * The command {@code ngrid-move-backlog}, described in docs/move-backlog.md. It is not an API. It is in this module because it must share
+ * The command {@code ngrid-move-backlog}, described in docs/jms/move-backlog.md. It is not an API. It is in this module because it must share
  * the library's private copy of Qpid JMS, or forwarding a message would deserialize its body.
  */
 @NullMarked

@@ -83,7 +83,7 @@ public final class NodeSettings {
                             .described("TCP port; 0 picks a free one."),
                     ConfigKey.<Builder, List<PeerAddress>>of("peers", PEERS, Builder::peers)
                             .within("comma-separated `[id@]host:port`")
-                            .described("[All nodes](operations.md#start-a-cluster), optionally including this one. The"
+                            .described("[All nodes](../operate/install.md#start-a-cluster), optionally including this one. The"
                                     + " cluster forms once, when all of them run with the same list. Empty: a"
                                     + " single-node cluster."),
                     ConfigKey.of("insecure", Value.FLAG, Builder::insecure)
@@ -94,7 +94,7 @@ public final class NodeSettings {
                     "TLS",
                     ConfigKey.of("tls.certificate", Value.PATH, Builder::tlsCertificate)
                             .within("PEM or PKCS12 file")
-                            .described("The node's certificate and intermediates. It enables [TLS](security.md)."
+                            .described("The node's certificate and intermediates. It enables [TLS](../operate/security.md)."
                                     + " `ngrid:tls-init DIR` creates the files, and the node reloads them when they"
                                     + " change."),
                     ConfigKey.of("tls.key", Value.PATH, Builder::tlsKey)
@@ -121,7 +121,7 @@ public final class NodeSettings {
                     ConfigKey.<Builder>readSeparately(DATA_DIRECTORY)
                             .byDefault("${karaf.base}/ngrid")
                             .within("path")
-                            .described("The node's [data](operations.md#disks), never shared with another node. Avoid"
+                            .described("The node's [data](../operate/install.md#disks), never shared with another node. Avoid"
                                     + " `${karaf.data}`, which `bin/karaf clean` deletes."),
                     ConfigKey.of("replication.quorum", QUORUM, Builder::replicationQuorum)
                             .byDefault("majority")
@@ -138,22 +138,22 @@ public final class NodeSettings {
                             .byDefault(DEFAULTS.mapsMemoryMax())
                             .within("64K to 1T")
                             .described("Heap for all maps: keys, values and 128 bytes per entry. Beyond it, only"
-                                    + " [small maps](maps.md#memory) can grow, and other growth throws"
+                                    + " [small maps](../java/maps.md#memory) can grow, and other growth throws"
                                     + " `StorageFullException`. The leader's value applies."),
                     QUEUES_MEMORY_MAX
                             .configKey()
                             .within("64K to 1T")
-                            .described("The [memory budget](operations.md#memory-and-disk-shares) for the dead"
+                            .described("The [memory budget](../operate/install.md#memory-and-disk-shares) for the dead"
                                     + " letters, the delayed, blocked and in-flight elements, and the deduplication"
                                     + " keys of all queues. The lowest value of the connected nodes applies. Empty:"
                                     + " about half of the heap."),
                     DOWNTIME_MAX
                             .configKey()
                             .within("`0` to `3650d`")
-                            .described("Longest [cluster outage](operations.md#downtime-and-clocks) that counts"
+                            .described("Longest [cluster outage](../operate/install.md#downtime-and-clocks) that counts"
                                     + " towards delays and TTLs. A longer one is not counted at all. The new leader's"
                                     + " value applies. Empty: `30d`, except in clusters from [early"
-                                    + " builds](upgrading-early-builds.md#downtime).")),
+                                    + " builds](../operate/upgrading-early-builds.md#downtime).")),
             new Section<>(
                     "Leadership and timeouts",
                     ConfigKey.of("heartbeat", Value.DURATION, Builder::heartbeat)
@@ -184,7 +184,7 @@ public final class NodeSettings {
                     ConfigKey.of("operation.timeout", Value.DURATION, Builder::operationTimeout)
                             .byDefault(DEFAULTS.operationTimeout())
                             .within("at least `1ms`")
-                            .described("The default [call timeout](errors.md#timeouts-and-interrupts). A call with an"
+                            .described("The default [call timeout](../java/errors.md#timeouts-and-interrupts). A call with an"
                                     + " explicit timeout may take this much longer if the cluster does not respond."),
                     ConfigKey.of("session.timeout", Value.DURATION, Builder::sessionTimeout)
                             .byDefault(DEFAULTS.sessionTimeout())
@@ -213,7 +213,7 @@ public final class NodeSettings {
                     ConfigKey.of("replace", Value.oneOf(Replace.class), Builder::replace)
                             .byDefault(DEFAULTS.replace())
                             .described("Whether a voter that lost its data is [promoted"
-                                    + " again](membership.md#replace-a-disk) automatically, or only by"
+                                    + " again](../operate/membership.md#replace-a-disk) automatically, or only by"
                                     + " `ngrid:node-promote`. The leader's value applies."),
                     ConfigKey.of("replace.after", Value.DURATION, Builder::replaceAfter)
                             .byDefault(DEFAULTS.replaceAfter())
@@ -224,7 +224,7 @@ public final class NodeSettings {
                             .byDefault(DEFAULTS.upgradeSettle())
                             .within("`0s` to `30d`")
                             .described("How long all voters must run a new version before the [feature level"
-                                    + " rises](upgrading.md#raise-the-feature-level). Until then, each node can be"
+                                    + " rises](../operate/upgrading.md#raise-the-feature-level). Until then, each node can be"
                                     + " rolled back. The leader's value applies.")));
 
     private NodeSettings() {}

@@ -1,4 +1,4 @@
-/** The routes of the JSON API, as listed in docs/http-api.md. */
+/** The routes of the JSON API, as listed in docs/reference/http-api.md. */
 @NullMarked
 package io.ngrid.console.api;
 

@@ -53,6 +53,6 @@ class RoutesTest {
     }
 
     private static String manual() throws IOException {
-        return Files.readString(Path.of("../../../docs/http-api.md"));
+        return Files.readString(Path.of("../../../docs/reference/http-api.md"));
     }
 }

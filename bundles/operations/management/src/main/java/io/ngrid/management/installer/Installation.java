@@ -181,7 +181,7 @@ final class Installation implements Runnable {
             return end(
                     false,
                     failure + ". The lock has expired and the feature level may have risen, so " + previous
-                            + " was not reinstalled; check the level with ngrid:status on another node, and see docs/upgrading.md");
+                            + " was not reinstalled; check the level with ngrid:status on another node, and see docs/operate/upgrading.md");
         }
         progress.step("Returning to " + previous + ", because " + failure);
         deploy(PREVIOUS_REPOSITORY, PREVIOUS_FEATURES, PREVIOUS_BUNDLES);
