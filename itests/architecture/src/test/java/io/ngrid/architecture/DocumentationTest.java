@@ -67,7 +67,7 @@ class DocumentationTest {
         assertThat(read("README.md")).contains("(docs/README.md)");
         assertThat(read("docs/README.md"))
                 .contains(Manual.files("docs/.+/.+\\.md").stream()
-                        .map(page -> "(" + Manual.name(page).substring(" docs/java/".length()) + ")")
+                        .map(page -> "(" + Manual.name(page).substring("docs/".length()) + ")")
                         .toList());
     }
 
@@ -118,7 +118,7 @@ class DocumentationTest {
     void reportsBrokenLinks() {
         String page = """
                 # One, `two` & three
-                [a](#one-two--three) [b](#four) [c](../java/maps.md#listeners) [d](storage.md#none) [e](none.md) [f](https://none)
+                [a](#one-two--three) [b](#four) [c](../java/maps.md#expiry) [d](storage.md#none) [e](none.md) [f](https://none)
                 ```
                 [g](none)
                 ```
@@ -136,7 +136,7 @@ class DocumentationTest {
     @Test
     void reportsBrokenPagePaths() {
         // Concatenated so that the scan of this file does not find the broken paths.
-        String comment = String.join(" docs/", "See", "maps.md.", "maps.md#listeners", "maps.md#none", "none.md");
+        String comment = String.join(" docs/java/", "See", "maps.md.", "maps.md#expiry", "maps.md#none", "none.md");
 
         assertThat(brokenPagePaths(ROOT.resolve("pom.xml"), comment))
                 .satisfiesExactly(
