@@ -7,15 +7,18 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The sentences with which a node's status begins on a terminal. */
 final class StatusVerdict {
     private static final int MAX_FINDINGS = 3;
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     private StatusVerdict() {}
 
@@ -66,7 +69,7 @@ final class StatusVerdict {
     }
 
     private static Map<String, List<String>> nodesByVersion(NodeStatus status) {
-        Map<String, List<String>> nodes = new TreeMap<>();
+        Map<String, List<String>> nodes = new TreeMap<>(Comparator.comparing(StatusVerdict::sortKey));
         nodes.computeIfAbsent(status.version(), version -> new ArrayList<>())
                 .add(status.node().value());
         status.peers()
@@ -74,5 +77,10 @@ final class StatusVerdict {
                         .add(peer.node().value()));
         nodes.remove("");
         return nodes;
+    }
+
+    /** Pads the numbers, so that 1.9 precedes 1.10. A version cannot be parsed, because a peer may report any text. */
+    private static String sortKey(String version) {
+        return NUMBER.matcher(version).replaceAll(number -> "%10s".formatted(number.group()));
     }
 }

@@ -255,6 +255,20 @@ class TablesTest {
     }
 
     @Test
+    void verdictSortsVersionsByTheirNumbers() {
+        NodeStatus mixed = status(
+                List.of(
+                        peer("a", true, "unknown"),
+                        peer("b", true, "1.10.0"),
+                        peer("c", true, "1.9.0"),
+                        peer("d", true, "1.9.1-SNAPSHOT")),
+                List.of());
+        assertThat(StatusVerdict.lines(mixed, List.of(), null))
+                .contains("The versions are mixed: 1.0.0 on node-1; 1.9.0 on c; 1.9.1-SNAPSHOT on d; 1.10.0 on b;"
+                        + " unknown on a.");
+    }
+
+    @Test
     void statusRowNamesAreUnique() {
         assertThat(print(StatusTable.of(STATUS, List.of()), false).lines())
                 .extracting(line -> line.split("\t")[0].strip())
