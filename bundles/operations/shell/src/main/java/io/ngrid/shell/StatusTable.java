@@ -50,11 +50,7 @@ final class StatusTable {
                 "state=" + status.applied().hash() + " agreed="
                         + status.applied().agreedIndex());
         table.row("Level", status.featureLevel());
-        table.row(
-                "Downtime",
-                status.downtimeMax().isZero()
-                        ? "not counted (downtime.max = 0)"
-                        : "counted up to " + duration(status.downtimeMax().toMillis()));
+        table.row("Downtime", downtime(status));
         String deadLetters = deadLetters(status);
         if (!deadLetters.isEmpty()) {
             table.row("Dead letters", deadLetters);
@@ -95,6 +91,15 @@ final class StatusTable {
             table.row("Low memory", queues.problem());
         }
         return table;
+    }
+
+    /** The limit depends on the feature level, so a node reports zero until it has applied its first entry. */
+    private static Cell downtime(NodeStatus status) {
+        if (!status.downtimeMax().isZero()) {
+            return Cell.of("counted up to " + duration(status.downtimeMax().toMillis()));
+        }
+        String notCounted = "not counted (downtime.max = 0)";
+        return new Cell(notCounted, status.applied().index() == 0 ? "not known yet" : notCounted);
     }
 
     private static Cell usage(long used, long limit, String suffix) {

@@ -123,6 +123,14 @@ class TablesTest {
     }
 
     static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues, int level) {
+        return status(peers, queues, level, STATUS.applied());
+    }
+
+    private static NodeStatus status(
+            List<NodeStatus.PeerView> peers,
+            List<NodeStatus.QueueView> queues,
+            int level,
+            NodeStatus.AppliedView applied) {
         return new NodeStatus(
                 STATUS.node(),
                 STATUS.address(),
@@ -137,7 +145,7 @@ class TablesTest {
                 STATUS.role(),
                 STATUS.quorums(),
                 STATUS.log(),
-                STATUS.applied(),
+                applied,
                 STATUS.disk(),
                 STATUS.activity(),
                 level,
@@ -266,6 +274,15 @@ class TablesTest {
         assertThat(StatusVerdict.lines(mixed, List.of(), null))
                 .contains("The versions are mixed: 1.0.0 on node-1; 1.9.0 on c; 1.9.1-SNAPSHOT on d; 1.10.0 on b;"
                         + " unknown on a.");
+    }
+
+    @Test
+    void terminalShowsNoDowntimeLimitBeforeTheClusterHasFormed() {
+        NodeStatus.AppliedView nothing = new NodeStatus.AppliedView(0, 0, 0, "", 0, 1000, QueueResources.NONE);
+        Table forming = StatusTable.of(status(List.of(), List.of(), 0, nothing), List.of());
+        assertThat(onTerminal(forming)).containsPattern("Downtime\\W+not known yet");
+        assertThat(rows(forming)).contains("Downtime|not counted (downtime.max = 0)");
+        assertThat(onTerminal(StatusTable.of(STATUS, List.of()))).contains("not counted (downtime.max = 0)");
     }
 
     @Test
