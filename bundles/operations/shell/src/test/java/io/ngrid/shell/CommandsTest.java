@@ -9,6 +9,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
@@ -25,7 +26,9 @@ import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.gateway.GatewayHealth;
+import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
@@ -736,5 +739,15 @@ class CommandsTest {
         results.put("allFindings", List.of());
         results.put("timeToUpgrade", Optional.empty());
         assertThat(run(new StatusCommand())).contains("There are no findings.", "A downgrade is still possible");
+    }
+
+    @Test
+    void policyListHintsAtAPolicyForDeadLetterQueues() {
+        QueueSettings defaults = Settings.QUEUE.defaults("policy");
+        results.put("list", List.of(new Policy("orders.*", defaults), new Policy("*.dlq", defaults)));
+        assertThat(run(new PolicyListCommand()).lines()).containsExactly("orders.*", "*.dlq");
+        assertThat(errors.toString(StandardCharsets.UTF_8))
+                .contains("*.dlq has no effect on dead-letter queues", "dead.letters.max")
+                .hasLineCount(1);
     }
 }

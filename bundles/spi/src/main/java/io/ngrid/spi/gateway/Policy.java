@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +29,8 @@ public record Policy(String pattern, QueueSettings values) {
     /** NGrid's tools keep their state in such queues, and a time to live or a capacity would lose it. */
     private static final String OWN_QUEUES = "ngrid.";
 
+    private static final Pattern DEAD_LETTER_PATTERN = Pattern.compile(".*[.*]dlq\\**");
+
     private static final QueueSettings DEFAULTS = Settings.QUEUE.defaults("policy");
 
     /** Reads the keys of a policy's file. Throws {@link io.ngrid.api.ConfigurationException} if one is unknown or invalid. */
@@ -43,6 +46,11 @@ public record Policy(String pattern, QueueSettings values) {
             throw file.refused("pattern", "", Settings.PATTERN.allowed());
         }
         return new Policy(pattern, values);
+    }
+
+    /** Whether the pattern is meant for dead-letter queues, to which no policy applies. */
+    public boolean targetsDeadLetters() {
+        return DEAD_LETTER_PATTERN.matcher(pattern).matches();
     }
 
     /** Whether the pattern matches the address of a queue, or that of the topic to which it subscribes. */

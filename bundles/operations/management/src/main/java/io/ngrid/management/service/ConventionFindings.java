@@ -41,8 +41,6 @@ final class ConventionFindings {
                     Pattern.compile("(?s).+::.+"),
                     "NGrid takes ADDRESS::QUEUE as an ordinary name. Consume the queue by its own name, or the topic through a shared durable subscription."));
 
-    private static final Pattern DEAD_LETTER_PATTERN = Pattern.compile(".*[.*]dlq\\**");
-
     private ConventionFindings() {}
 
     static List<Finding> of(NodeStatus status, Collection<NodeReport> reports, List<ConsumerReport> consumers) {
@@ -66,8 +64,8 @@ final class ConventionFindings {
     /** Other brokers configure a dead-letter queue like any other, so their users expect such a policy to work. */
     static List<Finding> ofPolicies(String node, Policies policies) {
         return policies.list().stream()
+                .filter(Policy::targetsDeadLetters)
                 .map(Policy::pattern)
-                .filter(DEAD_LETTER_PATTERN.asMatchPredicate())
                 .map(pattern -> new Finding(
                         Severity.WARNING,
                         "policy-ignored",
