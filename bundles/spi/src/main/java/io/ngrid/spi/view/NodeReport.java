@@ -42,6 +42,9 @@ public record NodeReport(
     /** The voters support no higher feature level, or the node does not report it. */
     public static final long NO_UPGRADE = -1;
 
+    /** Keeps a report far below the frame limit. A report with this many consumers may omit others. */
+    public static final int MAX_CONSUMERS = 10_000;
+
     /** Creates a report without a time to the upgrade. */
     public NodeReport(
             String node,

@@ -19,9 +19,6 @@ import java.util.stream.IntStream;
 
 /** The consumers on this node, by queue and bundle. Thread-safe. */
 public final class Consumers {
-    /** Keeps a report far below the frame limit. */
-    public static final int MAX_REPORTED = 10_000;
-
     private static final long RETENTION_NANOS = 10 * ConsumerMeter.GRACE_NANOS;
 
     private record Key(String queue, String bundle) {}
@@ -60,12 +57,11 @@ public final class Consumers {
                 .toList();
     }
 
-    /** Lists the active consumers, and discards those that have been idle for ten minutes. */
+    /** Lists all active consumers, and discards those that have been idle for ten minutes. */
     public List<ConsumerReport> report(String node, long now) {
         meters.values().removeIf(meter -> !meter.isActive(now) && meter.idleNanos(now) > RETENTION_NANOS);
         return meters.entrySet().stream()
                 .filter(entry -> entry.getValue().isActive(now))
-                .limit(MAX_REPORTED)
                 .map(entry -> entry.getValue()
                         .report(entry.getKey().queue(), node, entry.getKey().bundle(), now))
                 .toList();

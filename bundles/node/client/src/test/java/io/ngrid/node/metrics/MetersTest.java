@@ -13,6 +13,7 @@ import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.LatencyHistogram;
+import io.ngrid.spi.view.NodeReport;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -79,13 +80,13 @@ class MetersTest {
     }
 
     @Test
-    void reportIsBounded() {
+    void listsMoreConsumersThanANodeReports() {
         Consumers consumers = new Consumers();
-        assertThat(IntStream.rangeClosed(0, Consumers.MAX_REPORTED)
+        assertThat(IntStream.rangeClosed(0, NodeReport.MAX_CONSUMERS)
                         .mapToObj(i -> consumers.of("q" + i, "", () -> 0).get())
                         .toList())
-                .hasSize(Consumers.MAX_REPORTED + 1);
-        assertThat(consumers.report("n", 0)).hasSize(Consumers.MAX_REPORTED);
+                .hasSize(NodeReport.MAX_CONSUMERS + 1);
+        assertThat(consumers.report("n", 0)).hasSize(NodeReport.MAX_CONSUMERS + 1);
     }
 
     @Test

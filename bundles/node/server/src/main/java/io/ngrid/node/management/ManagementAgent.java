@@ -57,7 +57,7 @@ public final class ManagementAgent implements AutoCloseable {
     private static final int MAX_ACTION = 64;
 
     /** The characters that the descriptions of all consumers in a report share. */
-    private static final int MAX_DESCRIPTIONS = 100 * Consumers.MAX_REPORTED;
+    private static final int MAX_DESCRIPTIONS = 100 * NodeReport.MAX_CONSUMERS;
 
     private static final int MAX_PROBLEMS = 100;
     private static final int MAX_DETAIL = 1_000;
@@ -302,7 +302,7 @@ public final class ManagementAgent implements AutoCloseable {
 
     /** Shortens descriptions instead of omitting more consumers, because their queues would appear to have none. */
     private static List<ConsumerReport> shortened(List<ConsumerReport> all) {
-        int count = Math.min(all.size(), Consumers.MAX_REPORTED);
+        int count = Math.min(all.size(), NodeReport.MAX_CONSUMERS);
         return all.stream()
                 .limit(count)
                 .map(each -> each.withBundle(bounded(each.bundle(), MAX_DESCRIPTIONS / count)))

@@ -105,7 +105,7 @@ final class Findings {
                 gateway -> found.addAll(GatewayFindings.of(status.node().value(), gateway, nowMillis)));
         found.addAll(ResourceFindings.of(status.node().value(), status.applied().queueResources(), queues));
         Set<String> full = subscriptions(status, queues, found);
-        stuckQueues(status, nodes, found);
+        stuckQueues(status, areConsumersKnown(nodes, current), found);
         queues.stream()
                 .filter(queue -> queue.source().isEmpty())
                 .forEach(queue ->
@@ -190,13 +190,17 @@ final class Findings {
         return full;
     }
 
-    private void stuckQueues(NodeStatus status, List<NodeSummary> nodes, List<Finding> found) {
+    /** A connected node may have unreported consumers if its report is missing or full. */
+    private static boolean areConsumersKnown(List<NodeSummary> nodes, Collection<NodeReport> reports) {
+        boolean allReport = nodes.stream()
+                .allMatch(node -> node.reportAgeMillis() >= 0 || node.state().equals(Summaries.UNREACHABLE));
+        return allReport && reports.stream().allMatch(report -> report.consumers().size() < NodeReport.MAX_CONSUMERS);
+    }
+
+    private void stuckQueues(NodeStatus status, boolean consumersKnown, List<Finding> found) {
         if (status.leader() == null) { // nothing can be consumed
             return;
         }
-        // A node without a report may have consumers.
-        boolean consumersKnown = nodes.stream()
-                .allMatch(node -> node.reportAgeMillis() >= 0 || node.state().equals(Summaries.UNREACHABLE));
         Set<String> withoutCodec = found.stream()
                 .filter(finding -> finding.code().equals(SetupFindings.CODEC_MISSING))
                 .map(finding -> finding.subject() == Subject.TOPIC ? "topic:" + finding.name() : finding.name())

@@ -26,6 +26,7 @@ import io.ngrid.spi.view.Stability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +144,18 @@ class FindingsTest {
         queue("orders", 5, 0, 600_000, false);
         reports.remove("node-2");
         assertThat(codes()).isEmpty();
+    }
+
+    @Test
+    void nodeWhoseReportIsFullMayHaveFurtherConsumers() {
+        queue("orders", 5, 0, 600_000, false);
+        ConsumerReport other = new ConsumerReport("other", "node-2", "shop", 0, Latency.NONE);
+        report("node-2", 1, 100 * GIB, 0, Collections.nCopies(NodeReport.MAX_CONSUMERS - 1, other));
+        assertThat(codes()).containsExactly("no-consumer");
+        report("node-2", 1, 100 * GIB, 0, Collections.nCopies(NodeReport.MAX_CONSUMERS, other));
+        assertThat(codes()).isEmpty();
+        disconnected.add("node-2");
+        assertThat(codes()).containsExactly("node-unreachable", "no-consumer");
     }
 
     @Test

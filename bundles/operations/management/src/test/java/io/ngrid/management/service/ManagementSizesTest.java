@@ -15,6 +15,7 @@ import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
+import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
@@ -58,15 +59,15 @@ class ManagementSizesTest {
     }
 
     @Test
-    void aReportHasAllConsumersEvenIfTheirNamesAreLong() {
+    void aReportHasConsumersUpToItsLimitEvenIfTheirNamesAreLong() {
         ConsumerReport consumer =
                 new ConsumerReport("q".repeat(Names.MAX_NAME), "node-2", "€".repeat(600), 0, Latency.NONE);
 
-        peer.completeConsumers(measured -> Collections.nCopies(10_000, consumer));
+        peer.completeConsumers(measured -> Collections.nCopies(NodeReport.MAX_CONSUMERS + 1, consumer));
 
         await().failFast(() -> !cluster.node(2).canServe())
                 .until(() -> local.reports().stream()
-                        .anyMatch(report -> report.consumers().size() == 10_000));
+                        .anyMatch(report -> report.consumers().size() == NodeReport.MAX_CONSUMERS));
     }
 
     @Test
