@@ -3,11 +3,11 @@ package io.ngrid.architecture;
 import static io.ngrid.architecture.GeneratedFiles.code;
 import static java.util.stream.Collectors.joining;
 
+import io.ngrid.management.Description;
 import io.ngrid.spi.admin.Operation;
 import io.ngrid.spi.admin.Operations;
 import io.ngrid.spi.admin.Role;
 import java.lang.reflect.Method;
-import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +21,17 @@ import java.util.stream.Stream;
 record RolesGenerator(GeneratedFiles files) {
     void generate() {
         accessList("org.apache.karaf.command.acl.ngrid", "the ngrid shell commands", Operation::shell, "");
-        List<List<String>> mbeanRows = new ArrayList<>();
+        List<String> sections = new ArrayList<>();
         for (Class<?> mbean : OperationsTest.MBEANS) {
-            mbean(mbean, mbeanRows);
+            String type = OperationsTest.type(mbean);
+            Map<String, Method> methods =
+                    OperationsTest.operations(mbean).collect(Collectors.toMap(Method::getName, Function.identity()));
+            if (!methods.isEmpty()) {
+                accessList("jmx.acl.io.ngrid." + type, "the MBeans io.ngrid:type=" + type, Operation::jmx, type + ".");
+                sections.add("### " + type + "\n\n" + mbeanTable(type, methods));
+            }
         }
-        files.putBlock(
-                "docs/reference/jmx.md", "operations", GeneratedFiles.table(List.of("operations", "role"), mbeanRows.stream()));
+        files.putBlock("docs/reference/jmx.md", "operations", String.join("\n", sections));
         files.putBlock(
                 "docs/reference/roles.md",
                 "operations",
@@ -37,26 +42,23 @@ record RolesGenerator(GeneratedFiles files) {
         roleColumn("docs/reference/http-api.md", "((?:GET|POST) (?!login|session|logout)[a-z/-]+)", Operations::roleOfRoute);
     }
 
-    private void mbean(Class<?> mbean, List<List<String>> rows) {
-        String type = OperationsTest.type(mbean);
-        Map<String, String> signatures = OperationsTest.operations(mbean)
-                .collect(Collectors.toMap(
-                        Method::getName,
-                        method -> Stream.of(method.getParameters())
-                                .map(Parameter::getName)
-                                .collect(joining(", ", type + "." + method.getName() + "(", ")"))));
-        if (signatures.isEmpty()) {
-            return;
-        }
-        accessList("jmx.acl.io.ngrid." + type, "the MBeans io.ngrid:type=" + type, Operation::jmx, type + ".");
+    /** Returns a table with one row per operation, ordered by role. */
+    private static String mbeanTable(String type, Map<String, Method> methods) {
+        List<List<String>> rows = new ArrayList<>();
         for (Role role : Role.values()) {
-            List<String> operations = names(role, Operation::jmx, type + ".")
-                    .map(name -> Objects.requireNonNull(signatures.get(name), type + " has no operation " + name))
-                    .toList();
-            if (!operations.isEmpty()) {
-                rows.add(List.of(code(operations), role.toString()));
+            for (String name : names(role, Operation::jmx, type + ".").toList()) {
+                Method method = Objects.requireNonNull(methods.get(name), type + " has no operation " + name);
+                String description = method.getAnnotation(Description.class).value();
+                rows.add(List.of(signature(method), role.toString(), description));
             }
         }
+        return GeneratedFiles.table(List.of("operation", "role", "description"), rows.stream());
+    }
+
+    private static String signature(Method method) {
+        return Stream.of(method.getParameters())
+                .map(parameter -> parameter.getType().getSimpleName() + " " + parameter.getName())
+                .collect(joining(", ", "`" + method.getName() + "(", ")`"));
     }
 
     private void accessList(String pid, String subject, Function<Operation, Operation.Channel> channel, String prefix) {
