@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs each program of docs/jms/clients.md in its own process, against three nodes. */
+/** Runs each client program of docs/jms in its own process, against three nodes. */
 @Tag("slow")
 class ClientExamplesTest {
     private static final String PYTHON = "/usr/bin/python3";
@@ -68,10 +68,28 @@ class ClientExamplesTest {
     @ValueSource(booleans = {false, true})
     void jmsSendsTwiceAndReceivesOnce(boolean tls) throws Exception {
         cluster = tls ? secured : plain;
-        try (Program program = java("Hello")) {
-            assertThat(program.awaitSuccess()).containsOnlyOnce("received Hello from JMS");
-        }
+        assertPrintsWhatThePageShows(Example.CONNECT, "Hello");
         assertThat(cluster.node().queue("hello", AmqpMessage.codec())).isEmpty();
+    }
+
+    @Test
+    void durableSubscriptionKeepsMessagesWhileItsClientIsAway() throws Exception {
+        assertPrintsWhatThePageShows(Example.SUBSCRIPTIONS, "Durable");
+    }
+
+    @Test
+    void sharedSubscriptionGivesEachMessageToOneConsumer() throws Exception {
+        assertPrintsWhatThePageShows(Example.SUBSCRIPTIONS, "Shared");
+    }
+
+    @Test
+    void selectorsFilterAQueueAndASubscription() throws Exception {
+        assertPrintsWhatThePageShows(Example.SELECTORS, "Selectors");
+    }
+
+    @Test
+    void rollbackRedeliversAMessage() throws Exception {
+        assertPrintsWhatThePageShows(Example.REDELIVERY, "Retry");
     }
 
     @Test
@@ -107,9 +125,9 @@ class ClientExamplesTest {
         DistributedQueue<String> shipments = strings("shipments");
         parcels.addAll(List.of("parcel 1", "damaged", "parcel 2"));
 
-        try (Program program = java("CamelRoutes")) {
+        try (Program program = java(Example.CAMEL, "CamelRoutes")) {
             program.awaitWhileRunning().untilAsserted(() -> {
-                assertThat(program.lines()).contains("reply: book costs 12 euros");
+                assertThat(program.lines()).containsAll(Example.output(Example.CAMEL, "CamelRoutes"));
                 assertThat(parcels.deadLetters(0, 10)).hasSize(1);
                 assertThat(shipments).containsExactly("parcel 1", "parcel 2");
             });
@@ -123,7 +141,7 @@ class ClientExamplesTest {
         DistributedQueue<String> greetings = strings("greetings");
         strings("names").addAll(List.of("Ada", "Björn"));
 
-        List<String> command = Example.java(Example.CLIENTS, "Greeter");
+        List<String> command = Example.java(Example.SPRING, "Greeter");
         command.add(command.size() - 1, SpringHealth.class.getName());
         try (Program program = new Program("Greeter", command, cluster.environment())) {
             program.awaitWhileRunning()
@@ -272,8 +290,14 @@ class ClientExamplesTest {
         return queue;
     }
 
-    private Program java(String type) throws IOException {
-        return new Program(type, Example.java(Example.CLIENTS, type), cluster.environment());
+    private void assertPrintsWhatThePageShows(String page, String type) throws Exception {
+        try (Program program = Program.withSeparateLog(type, Example.java(page, type), cluster.environment())) {
+            assertThat(program.awaitSuccess()).containsExactlyElementsOf(Example.output(page, type));
+        }
+    }
+
+    private Program java(String page, String type) throws IOException {
+        return new Program(type, Example.java(page, type), cluster.environment());
     }
 
     private static boolean hasProton() throws IOException, InterruptedException {

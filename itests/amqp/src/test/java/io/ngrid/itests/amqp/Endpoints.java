@@ -72,7 +72,7 @@ final class Endpoints implements AutoCloseable {
     /** The variables that the manual's examples read. The first address refuses connections, like a node that is down. */
     Map<String, String> environment() throws IOException {
         String all = address(Ports.free(1)[0]) + "," + String.join(",", addresses());
-        String jms = Example.page(Example.CLIENTS).replaceAll("(?s).*export NGRID_JMS=\"([^\"]+)\".*", "$1");
+        String jms = Example.page(Example.QPID_JMS).replaceAll("(?s).*export NGRID_JMS=\"([^\"]+)\".*", "$1");
         Map<String, String> environment = new HashMap<>(certificate == null ? Map.of() : certificate.trust());
         environment.put("NGRID_NODES", all);
         environment.put("NGRID_JMS", jms.replace("$NGRID_NODES", all));

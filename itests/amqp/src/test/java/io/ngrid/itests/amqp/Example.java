@@ -8,12 +8,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
 /** Takes the complete programs from the manual, so that the tests run exactly its text. */
 final class Example {
-    static final String CLIENTS = "jms/clients.md";
+    static final String CONNECT = "jms/connect.md";
+    static final String REDELIVERY = "jms/redelivery.md";
+    static final String SUBSCRIPTIONS = "jms/subscriptions.md";
+    static final String SELECTORS = "jms/selectors.md";
+    static final String CAMEL = "jms/camel.md";
+    static final String SPRING = "jms/spring.md";
+    static final String OTHER_LANGUAGES = "jms/other-languages.md";
+    static final String QPID_JMS = "jms/qpid-jms.md";
     static final String JNDI = "jms/jndi.md";
     static final String ACTIVEMQ = "jms/activemq.md";
 
@@ -56,9 +64,17 @@ final class Example {
         return Program.java(source.getParent(), "com.example." + type, arguments);
     }
 
+    /** The output that a page shows for the example with this class: the next block of text. */
+    static List<String> output(String page, String type) throws IOException {
+        Matcher block = Pattern.compile("(?ms)^public class " + type + " .*?^```text\n(.*?)^```$")
+                .matcher(page(page));
+        assertThat(block.find()).as("%s shows the output of %s", page, type).isTrue();
+        return block.group(1).lines().toList();
+    }
+
     /** Writes the only example in this language to a file. */
     static Path script(String language, String file) throws IOException {
-        return write(file, blocks(CLIENTS, language));
+        return write(file, blocks(OTHER_LANGUAGES, language));
     }
 
     private static Path write(String file, List<String> sources) throws IOException {

@@ -13,16 +13,22 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
     @Test
     void everyJavaProgramHasATest() throws IOException {
-        assertThat(classes(Example.CLIENTS)).containsExactly("Hello", "CamelRoutes", "Greeter");
+        assertThat(classes(Example.CONNECT)).containsExactly("Hello");
+        assertThat(classes(Example.REDELIVERY)).containsExactly("Retry");
+        assertThat(classes(Example.SUBSCRIPTIONS)).containsExactly("Durable", "Shared");
+        assertThat(classes(Example.SELECTORS)).containsExactly("Selectors");
+        assertThat(classes(Example.CAMEL)).containsExactly("CamelRoutes");
+        assertThat(classes(Example.SPRING)).containsExactly("Greeter");
+        assertThat(classes(Example.QPID_JMS)).isEmpty();
         assertThat(classes(Example.JNDI)).containsExactly("Lookup");
         assertThat(classes(Example.ACTIVEMQ)).isEmpty();
     }
 
     @Test
     void namesTheTestedVersions() throws IOException {
-        String page = Example.page(Example.CLIENTS);
+        String pages = Example.page(Example.QPID_JMS) + Example.page(Example.CAMEL) + Example.page(Example.SPRING);
         List<String> jars = Pattern.compile("`org\\.[\\w.]+:([\\w-]+):([\\d.]+)`")
-                .matcher(page)
+                .matcher(pages)
                 .results()
                 .map(artifact -> artifact.group(1) + "-" + artifact.group(2) + ".jar")
                 .toList();
@@ -30,7 +36,7 @@ class ManualTest {
         assertThat(System.getProperty("java.class.path")).contains(jars);
 
         String rhea = Files.readString(Path.of("package.json")).replaceAll("(?s).*\"rhea\": \"([^\"]+)\".*", "$1");
-        assertThat(page).contains("npm install rhea@" + rhea + "`");
+        assertThat(Example.page(Example.OTHER_LANGUAGES)).contains("npm install rhea@" + rhea + "`");
     }
 
     private static List<String> classes(String page) throws IOException {

@@ -24,12 +24,22 @@ final class Program implements AutoCloseable {
     private final Process process;
 
     Program(String name, List<String> command, Map<String, String> environment) throws IOException {
+        this(name, new ProcessBuilder(command).redirectErrorStream(true), environment);
+    }
+
+    private Program(String name, ProcessBuilder builder, Map<String, String> environment) throws IOException {
         this.name = name;
         output = Files.createTempFile(Path.of("target"), name + "-", ".log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.redirectOutput(output.toFile());
         builder.environment().putAll(environment);
         process = builder.start();
+    }
+
+    /** Starts a program whose {@link #lines} are only its standard output. Its standard error goes to target/NAME-*.err. */
+    static Program withSeparateLog(String name, List<String> command, Map<String, String> environment)
+            throws IOException {
+        File log = Files.createTempFile(Path.of("target"), name + "-", ".err").toFile();
+        return new Program(name, new ProcessBuilder(command).redirectError(log), environment);
     }
 
     /** The command for a class in the given directory, or on the class path of the test. */

@@ -1,6 +1,6 @@
 package io.ngrid.itests.processes;
 
-import static io.ngrid.itests.processes.JmsPage.INTERNALS;
+import static io.ngrid.itests.processes.JmsPage.COMPATIBILITY;
 import static io.ngrid.itests.processes.JmsPage.MANUAL;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +43,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
         instance.edit("org.ops4j.pax.url.mvn.cfg", Map.of(LOCAL_REPOSITORY, System.getProperty(LOCAL_REPOSITORY)));
         Files.writeString(
                 file("etc/org.apache.karaf.features.xml"),
-                INTERNALS.blocks("xml").get(0));
+                COMPATIBILITY.blocks("xml").get(0));
         Files.writeString(
                 file("etc/users.properties"),
                 "shop = secret,shop\nreader = secret,viewer\n",

@@ -114,7 +114,7 @@ class JmsIT {
     void theDistributionChangesTheFeaturesAsThisContainerDoes() throws IOException {
         assertThat(KarafNodes.DISTRIBUTION.resolve("etc/org.apache.karaf.features.xml"))
                 .content()
-                .contains(Kar.urls(JmsPage.INTERNALS.blocks("xml").get(0).replace('"', '<')));
+                .contains(Kar.urls(JmsPage.COMPATIBILITY.blocks("xml").get(0).replace('"', '<')));
     }
 
     @Test
@@ -403,9 +403,9 @@ class JmsIT {
     @Order(Order.DEFAULT + 2)
     void camel2RunsTheSameRoutesInBlueprint() throws IOException {
         KARAF.run("bundle:uninstall example; feature:uninstall camel-jms camel-core");
-        KARAF.run(JmsPage.INTERNALS.command("feature:repo-add"));
-        KARAF.run(JmsPage.INTERNALS.command("feature:install"));
-        KARAF.write("deploy/routes.xml", JmsPage.INTERNALS.blocks("xml").get(1));
+        KARAF.run(JmsPage.COMPATIBILITY.command("feature:repo-add"));
+        KARAF.run(JmsPage.COMPATIBILITY.command("feature:install"));
+        KARAF.write("deploy/routes.xml", JmsPage.COMPATIBILITY.blocks("xml").get(1));
 
         KARAF.awaitOutput("echo (probe:request prices milk)", "milk costs 12");
         assertThat(KARAF.probe("send invoices milk")).isEqualTo("sent");

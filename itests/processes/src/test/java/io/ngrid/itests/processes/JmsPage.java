@@ -14,7 +14,7 @@ import javax.tools.ToolProvider;
 /** The examples of a page about JMS. */
 enum JmsPage {
     MANUAL("docs/jms/karaf.md"),
-    INTERNALS("docs/internals/jms.md");
+    COMPATIBILITY("docs/jms/karaf-compatibility.md");
 
     private final String page;
 
