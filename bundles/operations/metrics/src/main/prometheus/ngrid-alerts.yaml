@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; prometheus.yaml scrapes the nodes. See docs/operate/metrics.md.
+# Alert rules for Prometheus; prometheus.yaml scrapes the nodes. See docs/operate/alerts.md.
 # Nodes form one cluster if they have the same job, the same optional labels namespace and cluster, and the same cluster name.
 groups:
   - name: ngrid-nodes
@@ -305,7 +305,7 @@ groups:
             {{ $labels.protocol }} gateway of {{ $labels.instance }} does not accept connections as configured.{{ end }}
           description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.
 
-  # These alerts repeat the findings that no rule above covers. See docs/operate/monitoring.md.
+  # These alerts repeat the findings that no rule above covers. See docs/operate/findings.md.
   - name: ngrid-findings
     rules:
       - alert: NGridQueueStuck

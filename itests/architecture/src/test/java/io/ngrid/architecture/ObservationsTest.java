@@ -28,9 +28,8 @@ class ObservationsTest {
 
     @Test
     void everyFindingOfTheManualIsObserved() {
-        String page = Manual.read("docs/operate/monitoring.md");
-        String section = page.substring(page.indexOf("## Findings"), page.indexOf("## Latencies"));
-        Set<String> findings = names("`([a-z-]+)`", String.join("", names("(?m)^- ([^:]+):", section)));
+        String page = Manual.read("docs/operate/findings.md");
+        Set<String> findings = names("`([a-z-]+)`", String.join("", names("(?m)^\\| ([^|]+)\\|", page)));
         findings.addAll(names("\\bfindings?\\s`([a-z-]+)`", manual()));
 
         assertThat(observed("finding")).as("the findings in @Observes").isEqualTo(findings);

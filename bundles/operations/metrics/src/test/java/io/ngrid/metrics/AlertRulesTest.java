@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertRulesTest {
     static final Path RULES = Path.of("src/main/prometheus/ngrid-alerts.yaml");
     static final Path MANUAL = Path.of("../../../docs/operate/metrics.md");
+    private static final Path ALERTS_PAGE = MANUAL.resolveSibling("alerts.md");
     private static final Path CASES = Path.of("src/test/prometheus/ngrid-alerts-test.yaml");
 
     @Test
@@ -41,7 +42,7 @@ class AlertRulesTest {
     void everyAlertIsTestedAndDocumented() throws IOException {
         List<String> alerts = find("alert: (\\w+)", Files.readString(RULES));
         assertThat(find("alertname: (\\w+)", Files.readString(CASES))).hasSameElementsAs(alerts);
-        assertThat(find("`(NGrid[A-Z]\\w+)`", Files.readString(MANUAL))).hasSameElementsAs(alerts);
+        assertThat(find("`(NGrid[A-Z]\\w+)`", Files.readString(ALERTS_PAGE))).hasSameElementsAs(alerts);
     }
 
     static List<String> find(String pattern, String text) {

@@ -213,7 +213,7 @@ public class RolesCase extends KarafTestSupport {
     public void documentedRulesMatchDistribution() throws IOException {
         Path sources = Path.of(System.getProperty(SOURCES));
         Map<String, Properties> documented = new TreeMap<>();
-        Matcher block = DOCUMENTED_FILE.matcher(Files.readString(sources.resolve("docs/operate/security.md")));
+        Matcher block = DOCUMENTED_FILE.matcher(Files.readString(sources.resolve("docs/operate/stock-karaf.md")));
         while (block.find()) {
             documented.put(block.group(1), parse(block.group(2)));
         }
