@@ -48,7 +48,7 @@ final class AmqpSettings {
                     ConfigKey.of("tls.certificate", Value.PATH, Builder::tlsCertificate)
                             .within("file")
                             .described("The server's certificate, in [PEM or PKCS12](#tls). It enables"
-                                    + " [TLS](../operate/security.md#amqp-and-jms)."),
+                                    + " [TLS](../operate/tls.md#tls-for-amqp-and-jms)."),
                     ConfigKey.of("tls.key", Value.PATH, Builder::tlsKey)
                             .within("file")
                             .described("The private key, if not in `tls.certificate`."),
@@ -84,7 +84,7 @@ final class AmqpSettings {
                             .byDefault(DEFAULTS.strictAccess())
                             .shippedAs("true")
                             .described(
-                                    "Enables the [strict rules](../jms/server.md#security): an empty permission grants"
+                                    "Enables the [strict rules](../jms/permissions.md#strict-access): an empty permission grants"
                                             + " nothing, only roles named exactly `admin` and `manager` get the permissions of"
                                             + " those roles, and another user's subscription needs the permission on its name."),
                     ConfigKey.<Builder>readSeparately("role.admin.send")

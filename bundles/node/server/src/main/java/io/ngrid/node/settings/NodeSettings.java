@@ -94,7 +94,7 @@ public final class NodeSettings {
                     "TLS",
                     ConfigKey.of("tls.certificate", Value.PATH, Builder::tlsCertificate)
                             .within("PEM or PKCS12 file")
-                            .described("The node's certificate and intermediates. It enables [TLS](../operate/security.md)."
+                            .described("The node's certificate and intermediates. It enables [TLS](../operate/tls.md)."
                                     + " `ngrid:tls-init DIR` creates the files, and the node reloads them when they"
                                     + " change."),
                     ConfigKey.of("tls.key", Value.PATH, Builder::tlsKey)
@@ -121,7 +121,7 @@ public final class NodeSettings {
                     ConfigKey.<Builder>readSeparately(DATA_DIRECTORY)
                             .byDefault("${karaf.base}/ngrid")
                             .within("path")
-                            .described("The node's [data](../operate/install.md#disks), never shared with another node. Avoid"
+                            .described("The node's [data](../operate/sizing.md#disk), never shared with another node. Avoid"
                                     + " `${karaf.data}`, which `bin/karaf clean` deletes."),
                     ConfigKey.of("replication.quorum", QUORUM, Builder::replicationQuorum)
                             .byDefault("majority")
@@ -143,17 +143,17 @@ public final class NodeSettings {
                     QUEUES_MEMORY_MAX
                             .configKey()
                             .within("64K to 1T")
-                            .described("The [memory budget](../operate/install.md#memory-and-disk-shares) for the dead"
+                            .described("The [memory budget](../operate/shortages.md#memory-and-disk-shares) for the dead"
                                     + " letters, the delayed, blocked and in-flight elements, and the deduplication"
                                     + " keys of all queues. The lowest value of the connected nodes applies. Empty:"
                                     + " about half of the heap."),
                     DOWNTIME_MAX
                             .configKey()
                             .within("`0` to `3650d`")
-                            .described("Longest [cluster outage](../operate/install.md#downtime-and-clocks) that counts"
+                            .described("Longest [cluster outage](../operate/restart.md#downtime-and-clocks) that counts"
                                     + " towards delays and TTLs. A longer one is not counted at all. The new leader's"
                                     + " value applies. Empty: `30d`, except in clusters from [early"
-                                    + " builds](../operate/upgrading-early-builds.md#downtime).")),
+                                    + " builds](../operate/upgrade-notes.md#downtime).")),
             new Section<>(
                     "Leadership and timeouts",
                     ConfigKey.of("heartbeat", Value.DURATION, Builder::heartbeat)
@@ -213,7 +213,7 @@ public final class NodeSettings {
                     ConfigKey.of("replace", Value.oneOf(Replace.class), Builder::replace)
                             .byDefault(DEFAULTS.replace())
                             .described("Whether a voter that lost its data is [promoted"
-                                    + " again](../operate/membership.md#replace-a-disk) automatically, or only by"
+                                    + " again](../operate/replace-disk.md) automatically, or only by"
                                     + " `ngrid:node-promote`. The leader's value applies."),
                     ConfigKey.of("replace.after", Value.DURATION, Builder::replaceAfter)
                             .byDefault(DEFAULTS.replaceAfter())

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Determines what needs an operator's attention. The conditions are listed in docs/operate/monitoring.md. Thread-safe. */
+/** Determines what needs an operator's attention. The conditions are listed in docs/operate/findings.md. Thread-safe. */
 final class Findings {
     static final double NEARLY_FULL = 0.9;
 
