@@ -1,4 +1,4 @@
-# Three nodes with TLS. Create the secrets ngrid-tls and ngrid-admin, and set the image first: see docs/operate/deployment.md.
+# Three nodes with TLS. Create the secrets ngrid-tls and ngrid-admin, and set the image first: see docs/operate/containers.md.
 apiVersion: v1
 kind: Service
 metadata:
