@@ -121,7 +121,7 @@ public final class NodeSettings {
                     ConfigKey.<Builder>readSeparately(DATA_DIRECTORY)
                             .byDefault("${karaf.base}/ngrid")
                             .within("path")
-                            .described("The node's [data](../operate/sizing.md#disk), never shared with another node. Avoid"
+                            .described("The node's [data](../operate/sizing.md#the-data-directory), never shared with another node. Avoid"
                                     + " `${karaf.data}`, which `bin/karaf clean` deletes."),
                     ConfigKey.of("replication.quorum", QUORUM, Builder::replicationQuorum)
                             .byDefault("majority")
@@ -143,7 +143,7 @@ public final class NodeSettings {
                     QUEUES_MEMORY_MAX
                             .configKey()
                             .within("64K to 1T")
-                            .described("The [memory budget](../operate/shortages.md#memory-and-disk-shares) for the dead"
+                            .described("The [memory budget](../operate/sizing.md#queues) for the dead"
                                     + " letters, the delayed, blocked and in-flight elements, and the deduplication"
                                     + " keys of all queues. The lowest value of the connected nodes applies. Empty:"
                                     + " about half of the heap."),
