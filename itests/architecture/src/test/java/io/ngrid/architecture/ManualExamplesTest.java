@@ -33,7 +33,7 @@ class ManualExamplesTest {
     @Test
     void examplesCompile() throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (Path page : Manual.files("README\\.md|docs/[^/]+\\.md|bundles/.*README\\.md")) {
+        for (Path page : Manual.files("README\\.md|docs/(?!internals/|tutorials/).+\\.md|bundles/.*README\\.md")) {
             sources.addAll(extract(Manual.name(page), Manual.read(page)));
         }
 
@@ -61,7 +61,8 @@ class ManualExamplesTest {
         for (MatchResult block : Manual.matches(JAVA_BLOCK, text)) {
             long line = text.substring(0, block.start()).lines().count() + 1;
             String name = page.replaceAll("\\W", "_") + "_line_" + line;
-            String code = block.group(1);
+            // That page needs no other libraries, so the imports of the template can replace its own.
+String code = page.equals("docs/java/injection.md") ? block.group(1).replaceAll("(?m)^(package|import) .*", "") : block.group(1);
             if (code.startsWith("package ")) {
                 continue;
             }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The features ngrid-amqp, ngrid-jms and ngrid-jakarta-jms in one stock Karaf, with the examples of docs/jms.md. */
+/** The features ngrid-amqp, ngrid-jms and ngrid-jakarta-jms in one stock Karaf, with the examples of docs/jms/karaf.md. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class JmsIT {
@@ -114,7 +114,7 @@ class JmsIT {
     void theDistributionChangesTheFeaturesAsThisContainerDoes() throws IOException {
         assertThat(KarafNodes.DISTRIBUTION.resolve("etc/org.apache.karaf.features.xml"))
                 .content()
-                .contains(Kar.urls(JmsPage.INTERNALS.blocks("xml").get(0).replace('"', '<')));
+                .contains(Kar.urls(JmsPage.COMPATIBILITY.blocks("xml").get(0).replace('"', '<')));
     }
 
     @Test
@@ -403,9 +403,9 @@ class JmsIT {
     @Order(Order.DEFAULT + 2)
     void camel2RunsTheSameRoutesInBlueprint() throws IOException {
         KARAF.run("bundle:uninstall example; feature:uninstall camel-jms camel-core");
-        KARAF.run(JmsPage.INTERNALS.command("feature:repo-add"));
-        KARAF.run(JmsPage.INTERNALS.command("feature:install"));
-        KARAF.write("deploy/routes.xml", JmsPage.INTERNALS.blocks("xml").get(1));
+        KARAF.run(JmsPage.COMPATIBILITY.command("feature:repo-add"));
+        KARAF.run(JmsPage.COMPATIBILITY.command("feature:install"));
+        KARAF.write("deploy/routes.xml", JmsPage.COMPATIBILITY.blocks("xml").get(1));
 
         KARAF.awaitOutput("echo (probe:request prices milk)", "milk costs 12");
         assertThat(KARAF.probe("send invoices milk")).isEqualTo("sent");

@@ -13,8 +13,8 @@ import javax.tools.ToolProvider;
 
 /** The examples of a page about JMS. */
 enum JmsPage {
-    MANUAL("docs/jms.md"),
-    INTERNALS("docs/internals/jms.md");
+    MANUAL("docs/jms/karaf.md"),
+    COMPATIBILITY("docs/jms/karaf-compatibility.md");
 
     private final String page;
 
