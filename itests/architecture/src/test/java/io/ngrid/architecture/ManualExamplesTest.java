@@ -62,7 +62,9 @@ class ManualExamplesTest {
             long line = text.substring(0, block.start()).lines().count() + 1;
             String name = page.replaceAll("\\W", "_") + "_line_" + line;
             // That page needs no other libraries, so the imports of the template can replace its own.
-String code = page.equals("docs/java/injection.md") ? block.group(1).replaceAll("(?m)^(package|import) .*", "") : block.group(1);
+            String code = page.equals("docs/java/injection.md")
+                    ? block.group(1).replaceAll("(?m)^(package|import) .*", "")
+                    : block.group(1);
             if (code.startsWith("package ")) {
                 continue;
             }

@@ -35,8 +35,8 @@ class OperationsTest {
     void declaresEveryMBeanOperation() {
         assertThat(Manual.files("bundles/.*/src/main/.*MXBean\\.java")).hasSameSizeAs(MBEANS);
         assertThat(MBEANS)
-                .allSatisfy(mbean ->
-                        assertThat(Manual.read("docs/reference/jmx.md")).contains("`io.ngrid:type=" + type(mbean) + ","));
+                .allSatisfy(mbean -> assertThat(Manual.read("docs/reference/jmx.md"))
+                        .contains("`io.ngrid:type=" + type(mbean) + ","));
         assertThat(MBEANS.stream()
                         .flatMap(mbean -> operations(mbean).map(method -> type(mbean) + "." + method.getName())))
                 .containsExactlyInAnyOrderElementsOf(declared(Operation::jmx));

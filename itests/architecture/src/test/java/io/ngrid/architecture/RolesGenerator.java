@@ -39,7 +39,10 @@ record RolesGenerator(GeneratedFiles files) {
                         List.of("role", "command", "JMX", "HTTP"),
                         Operations.ALL.stream().map(RolesGenerator::row)));
         roleColumn("docs/reference/commands.md", "ngrid:([a-z-]+)[^`]*", Operations::roleOfCommand);
-        roleColumn("docs/reference/http-api.md", "((?:GET|POST) (?!login|session|logout)[a-z/-]+)", Operations::roleOfRoute);
+        roleColumn(
+                "docs/reference/http-api.md",
+                "((?:GET|POST) (?!login|session|logout)[a-z/-]+)",
+                Operations::roleOfRoute);
     }
 
     /** Returns a table with one row per operation, ordered by role. */

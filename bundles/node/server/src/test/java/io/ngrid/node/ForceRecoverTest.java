@@ -1,7 +1,5 @@
 package io.ngrid.node;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Forced recovery of the last node after two of three disks are lost [M7]. */
 @Tag("slow")
@@ -38,9 +38,11 @@ class ForceRecoverTest {
     @BeforeEach
     void createCluster() {
         // Forced recovery waits for ten election timeouts.
-        nodes = cluster(3); }
+        nodes = cluster(3);
+    }
 
-private TestCluster cluster(int size) { return new TestCluster(directory, size, NGridNodes::start)
+    private TestCluster cluster(int size) {
+        return new TestCluster(directory, size, NGridNodes::start)
                 .with(config -> config.heartbeat(Duration.ofMillis(50)).electionTimeout(Duration.ofMillis(500)));
     }
 
@@ -151,22 +153,35 @@ private TestCluster cluster(int size) { return new TestCluster(directory, size, 
         assertThat(queue(3).pollBatch(10)).containsExactly("one", "two");
     }
 
-/** The layouts of docs/operate/two-servers.md that lose nothing. The lost half has the leader, or only followers. */
-@ParameterizedTest @CsvSource({"2, 1, 2", "2, 2, 1", "4, 1, 3", "4, 3, 1"}) @Tag("slow")
-void halfOfAnEvenClusterHasEveryAcknowledgedWrite(int size, int firstSurvivor, int firstLost) {
-nodes = cluster(size).start().awaitReady();
-List<String> elements = IntStream.range(0, 50).mapToObj(i -> "element-" + i).toList();
-elements.forEach(queue(firstLost)::add);
-IntStream.range(firstLost, firstLost + size / 2).forEach(nodes::stop);
-List<Integer> survivors = IntStream.range(firstSurvivor, firstSurvivor + size / 2).boxed().toList();
-survivors.forEach(nodes::stop);
-survivors.forEach(nodes::start);
+    /** The layouts of docs/operate/two-servers.md that lose nothing. The lost half has the leader, or only followers. */
+    @ParameterizedTest
+    @CsvSource({"2, 1, 2", "2, 2, 1", "4, 1, 3", "4, 3, 1"})
+    @Tag("slow")
+    void halfOfAnEvenClusterHasEveryAcknowledgedWrite(int size, int firstSurvivor, int firstLost) {
+        nodes = cluster(size).start().awaitReady();
+        List<String> elements =
+                IntStream.range(0, 50).mapToObj(i -> "element-" + i).toList();
+        elements.forEach(queue(firstLost)::add);
+        IntStream.range(firstLost, firstLost + size / 2).forEach(nodes::stop);
+        List<Integer> survivors =
+                IntStream.range(firstSurvivor, firstSurvivor + size / 2).boxed().toList();
+        survivors.forEach(nodes::stop);
+        survivors.forEach(nodes::start);
 
-for (int survivor : survivors) { await().until(() -> dryRun(survivor), report -> survivors.stream().allMatch(other -> report.contains("node-" + other + ": its log ends"))); }
-int best = survivors.stream().filter(number -> dryRun(number).contains("recover on this node")).findFirst().orElseThrow();
-view(best).forceRecover(true);
-survivors.forEach(nodes::stop);
-nodes.start(best);
+        for (int survivor : survivors) {
+            await().until(
+                            () -> dryRun(survivor),
+                            report -> survivors.stream()
+                                    .allMatch(other -> report.contains("node-" + other + ": its log ends")));
+        }
+        int best = survivors.stream()
+                .filter(number -> dryRun(number).contains("recover on this node"))
+                .findFirst()
+                .orElseThrow();
+        view(best).forceRecover(true);
+        survivors.forEach(nodes::stop);
+        nodes.start(best);
 
-assertThat(queue(best).pollBatch(100)).isEqualTo(elements); }
+        assertThat(queue(best).pollBatch(100)).isEqualTo(elements);
+    }
 }

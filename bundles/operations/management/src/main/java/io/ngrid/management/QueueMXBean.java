@@ -33,7 +33,9 @@ public interface QueueMXBean {
     @Description(value = "Elements offered since the queue was created.", unit = "elements")
     long getOffered();
 
-    @Description(value = "Elements removed by polls since the queue was created; see Acknowledged for those of workers.", unit = "elements")
+    @Description(
+            value = "Elements removed by polls since the queue was created; see Acknowledged for those of workers.",
+            unit = "elements")
     long getPolled();
 
     @Description(value = "Calls on this node that are blocked on the queue.", unit = "calls")

@@ -47,7 +47,8 @@ public final class VariableFiles {
 
     /** Records an unknown variable, but not its value, which may be a password under a mistyped name. */
     public void refuse(String variable) {
-        errors.add(variable + " is not a known variable; correct its name or unset it (see docs/operate/deployment.md)");
+        errors.add(
+                variable + " is not a known variable; correct its name or unset it (see docs/operate/deployment.md)");
     }
 
     /** Validates the content of a file, and records its error with the variables that cause it. */

@@ -208,7 +208,8 @@ class ArchiveIT {
 
     @Test
     void licensesAndManualAreIncluded() {
-        for (String file : List.of("LICENSE", "NOTICE", "THIRD-PARTY-NOTICES.txt", "README.md", "docs/operate/deployment.md")) {
+        for (String file :
+                List.of("LICENSE", "NOTICE", "THIRD-PARTY-NOTICES.txt", "README.md", "docs/operate/deployment.md")) {
             assertThat(home.resolve(file)).isNotEmptyFile();
         }
     }

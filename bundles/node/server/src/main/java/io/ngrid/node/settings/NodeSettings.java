@@ -83,9 +83,10 @@ public final class NodeSettings {
                             .described("TCP port; 0 picks a free one."),
                     ConfigKey.<Builder, List<PeerAddress>>of("peers", PEERS, Builder::peers)
                             .within("comma-separated `[id@]host:port`")
-                            .described("[All nodes](../operate/install.md#start-a-cluster), optionally including this one. The"
-                                    + " cluster forms once, when all of them run with the same list. Empty: a"
-                                    + " single-node cluster."),
+                            .described(
+                                    "[All nodes](../operate/install.md#start-a-cluster), optionally including this one. The"
+                                            + " cluster forms once, when all of them run with the same list. Empty: a"
+                                            + " single-node cluster."),
                     ConfigKey.of("insecure", Value.FLAG, Builder::insecure)
                             .byDefault(DEFAULTS.insecure())
                             .described("Allows unencrypted, unauthenticated connections. Use it only on a trusted"
@@ -121,8 +122,9 @@ public final class NodeSettings {
                     ConfigKey.<Builder>readSeparately(DATA_DIRECTORY)
                             .byDefault("${karaf.base}/ngrid")
                             .within("path")
-                            .described("The node's [data](../operate/sizing.md#the-data-directory), never shared with another node. Avoid"
-                                    + " `${karaf.data}`, which `bin/karaf clean` deletes."),
+                            .described(
+                                    "The node's [data](../operate/sizing.md#the-data-directory), never shared with another node. Avoid"
+                                            + " `${karaf.data}`, which `bin/karaf clean` deletes."),
                     ConfigKey.of("replication.quorum", QUORUM, Builder::replicationQuorum)
                             .byDefault("majority")
                             .within("`majority`, 1 to N")
@@ -184,8 +186,9 @@ public final class NodeSettings {
                     ConfigKey.of("operation.timeout", Value.DURATION, Builder::operationTimeout)
                             .byDefault(DEFAULTS.operationTimeout())
                             .within("at least `1ms`")
-                            .described("The default [call timeout](../java/errors.md#timeouts-and-interrupts). A call with an"
-                                    + " explicit timeout may take this much longer if the cluster does not respond."),
+                            .described(
+                                    "The default [call timeout](../java/errors.md#timeouts-and-interrupts). A call with an"
+                                            + " explicit timeout may take this much longer if the cluster does not respond."),
                     ConfigKey.of("session.timeout", Value.DURATION, Builder::sessionTimeout)
                             .byDefault(DEFAULTS.sessionTimeout())
                             .within("at least 10 election timeouts")

@@ -194,7 +194,8 @@ final class Findings {
     private static boolean areConsumersKnown(List<NodeSummary> nodes, Collection<NodeReport> reports) {
         boolean allReport = nodes.stream()
                 .allMatch(node -> node.reportAgeMillis() >= 0 || node.state().equals(Summaries.UNREACHABLE));
-        return allReport && reports.stream().allMatch(report -> report.consumers().size() < NodeReport.MAX_CONSUMERS);
+        return allReport
+                && reports.stream().allMatch(report -> report.consumers().size() < NodeReport.MAX_CONSUMERS);
     }
 
     private void stuckQueues(NodeStatus status, boolean consumersKnown, List<Finding> found) {
