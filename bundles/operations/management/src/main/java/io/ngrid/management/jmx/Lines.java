@@ -227,7 +227,7 @@ final class Lines {
 
     private static String facts(int attempts, long ageMillis, long remainingMillis, String node, String reason) {
         StringJoiner facts = new StringJoiner("; ");
-        facts.add(count(attempts, "attempt") + (node.isEmpty() ? "" : " on " + node));
+        facts.add(count(attempts, "attempt") + (node.isEmpty() ? "" : (attempts > 1 ? ", last on " : " on ") + node));
         if (ageMillis >= 0) {
             facts.add("age " + duration(ageMillis));
         }

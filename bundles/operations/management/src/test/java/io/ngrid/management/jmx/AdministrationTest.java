@@ -204,7 +204,7 @@ class AdministrationTest {
                 .doesNotContain("sequence 100:")
                 .endsWith("more from sequence 100");
         assertThat(orders.showDeadLetters(100))
-                .isEqualTo("sequence 100: 2 attempts on node-2; age 5 min\n    reason: bad\\ninput");
+                .isEqualTo("sequence 100: 2 attempts, last on node-2; age 5\n    min\n    reason: bad\\ninput");
     }
 
     @Test
@@ -248,8 +248,12 @@ class AdministrationTest {
                 .containsExactly(
                         "findEvents",
                         "readEvents",
+                        "readPolicyChanges",
                         "showOverview",
+                        "showPolicies",
+                        "showPolicyChanges",
                         "showTemporaryQueue",
+                        "applyPolicies",
                         "breakLock",
                         "createMap",
                         "createQueue",

@@ -72,7 +72,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
                 .filter(voter -> condition(voter) == Condition.NEW_DISK)
                 .map(voter -> "ngrid:node-promote " + voter.node())
                 .collect(Collectors.joining("; "));
-        return commands.isEmpty() || !hasQuorum() ? "" : ". If the old disk is lost, run at the leader: " + commands;
+        return commands.isEmpty() || !hasQuorum() ? "" : ". If the old disk is lost, run: " + commands;
     }
 
     private String consequence() {
