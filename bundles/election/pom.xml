@@ -15,8 +15,6 @@
   <description>Leader election: heartbeats, epochs, votes and leadership transfer</description>
 
   <properties>
-    <!-- The random schedules mostly compare records, which is slow without the optimizing compiler. -->
-    <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC</ngrid.test.jvmOptions>
     <forkCount>1</forkCount>
   </properties>
 
@@ -39,4 +37,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- The slow random schedules mostly compare records, which takes long without the optimizing compiler. -->
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC</ngrid.test.jvmOptions>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC</ngrid.test.jvmOptions>
+      </properties>
+    </profile>
+  </profiles>
 </project>

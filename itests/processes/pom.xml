@@ -332,6 +332,7 @@
             <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
+            <ngrid.test.excludedTags>${ngrid.test.excludedTags}</ngrid.test.excludedTags>
             <ngrid.test.processOptions>${ngrid.test.processOptions}</ngrid.test.processOptions>
             <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
             <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>

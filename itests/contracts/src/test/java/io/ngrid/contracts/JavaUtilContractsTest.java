@@ -20,6 +20,7 @@ import io.ngrid.testkit.TestCluster;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,14 @@ class JavaUtilContractsTest {
 
     @TestFactory
     Stream<DynamicNode> queue(Nodes nodes) {
-        return on(nodes, subject -> contractOf(subject.queue(nodes.newName())), Handle.values());
+        return on(nodes, subject -> contractOf(subject.queue(nodes.newName())), Handle.PLAIN);
+    }
+
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicNode> queueOnTheOtherHandles(Nodes nodes) {
+        Handle[] others = EnumSet.complementOf(EnumSet.of(Handle.PLAIN)).toArray(Handle[]::new);
+        return on(nodes, subject -> contractOf(subject.queue(nodes.newName())), others);
     }
 
     @TestFactory

@@ -25,6 +25,10 @@ final class ClassArchive {
 
     /** The JVM options that set the class path and select the archive. A JVM that cannot use the archive starts without it. */
     static synchronized List<String> options() {
+        // The default build starts too few nodes to make up for the recording.
+        if (System.getProperty("ngrid.test.excludedTags", "").contains("slow")) {
+            return List.of("-cp", Release.CURRENT.classPath());
+        }
         if (options == null) {
             try {
                 options = create(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "class-archive-"));
