@@ -14,12 +14,16 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What the calls of NGrid's factory do when their thread is interrupted. */
 class InterruptsTest extends LinksFixture {
@@ -69,6 +73,39 @@ class InterruptsTest extends LinksFixture {
         assertThat(unknown).isNotEmpty();
         assertThat(queue.stream().map(String::strip).filter(text -> !unknown.contains(text)))
                 .containsExactly("occupant", "last");
+    }
+
+    /** The client abandons a connection after a timeout or an internal error, and a live server then answers its close. */
+    @Test
+    void aSendInFlightIsRepeatedWhenTheClientAbandonsALiveConnection() throws Exception {
+        DistributedQueue<String> queue = queue(settings -> settings.withCapacity(1));
+        queue.add("occupant");
+        Connection connection = cluster.ngrid(cluster.uri(1));
+        Session session = connection.createSession();
+        MessageProducer producer = producer(session);
+        Caller caller = new Caller(() -> send(session, producer, List.of("waiting")));
+        await().until(() -> links(1, ClientLink.Role.PRODUCER).stream()
+                .anyMatch(link -> !link.blocked().isEmpty()));
+
+        // The packaged library relocates Qpid JMS, so this test cannot name its classes.
+        Object handler = Proxy.getInvocationHandler(connection);
+        Object provider = ReflectionSupport.tryToReadFieldValue(
+                        handler.getClass().getDeclaredField("provider"), handler)
+                .get();
+        Method abandon = ReflectionSupport.findMethods(
+                        provider.getClass(),
+                        method -> method.getName().equals("onConnectionFailure"),
+                        HierarchyTraversalMode.BOTTOM_UP)
+                .get(0);
+        ReflectionSupport.invokeMethod(
+                abandon,
+                provider,
+                ReflectionSupport.newInstance(abandon.getParameterTypes()[0], "abandoned by the test"));
+        connection.createSession().close();
+        assertThat(queue.poll()).isEqualTo("occupant");
+
+        assertThat(caller.join()).isNull();
+        assertThat(queue).containsExactly("waiting");
     }
 
     @Test

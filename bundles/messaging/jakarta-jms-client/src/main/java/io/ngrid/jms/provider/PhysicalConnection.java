@@ -13,6 +13,7 @@ import org.apache.qpid.jms.meta.JmsResource;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.ProviderFutureFactory;
+import org.apache.qpid.jms.provider.WrappedAsyncResult;
 import org.apache.qpid.jms.provider.amqp.AmqpProvider;
 import org.apache.qpid.jms.provider.amqp.message.AmqpCodec;
 import org.apache.qpid.jms.transports.TransportOptions;
@@ -79,7 +80,22 @@ final class PhysicalConnection extends AmqpProvider {
 
     @Override
     public void send(JmsOutboundMessageDispatch envelope, AsyncResult request) throws ProviderException {
-        Request.transmit(request, result -> super.send(envelope, result));
+        Request.transmit(request, result -> super.send(envelope, pendingIfAbandoned(result)));
+    }
+
+    /**
+     * Qpid JMS fails the sends in flight when the server answers a close. If this connection is only being replaced, they must stay
+     * pending, so that the failover provider repeats them. That provider fails them itself if it closes or gives up.
+     */
+    private AsyncResult pendingIfAbandoned(AsyncResult send) {
+        return new WrappedAsyncResult(send) {
+            @Override
+            public void onFailure(ProviderException cause) {
+                if (!closing) {
+                    super.onFailure(cause);
+                }
+            }
+        };
     }
 
     @Override
