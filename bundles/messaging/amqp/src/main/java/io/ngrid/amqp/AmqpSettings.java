@@ -92,7 +92,7 @@ final class AmqpSettings {
                             .within("patterns, `none`")
                             .described(
                                     "The queues and topics that an admin may send to; `*` matches any characters. Add"
-                                            + " lines for your own roles, such as `role.shop.send = orders, orders.*`."),
+                                            + " lines for your own roles, such as `role.shop.send = orders.*, invoices`."),
                     ConfigKey.<Builder>readSeparately("role.admin.consume")
                             .byDefault("*")
                             .within("patterns, `none`")
