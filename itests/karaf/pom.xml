@@ -17,7 +17,7 @@
   <properties>
     <!-- Pax Exam runs on JUnit 4, which has no tags. It picks its own ports, so its containers run one at a time. -->
     <ngrid.test.excludedTags/>
-    <ngrid.test.slowClass>**/StockKarafIT.java</ngrid.test.slowClass>
+    <ngrid.test.excludedClasses>**/StockKarafIT.java,**/AssemblyIT.java</ngrid.test.excludedClasses>
     <forkCount>1</forkCount>
   </properties>
 
@@ -255,7 +255,7 @@
           <runOrder>alphabetical</runOrder>
           <excludes>
             <exclude>**/*$*</exclude>
-            <exclude>${ngrid.test.slowClass}</exclude>
+            <exclude>${ngrid.test.excludedClasses}</exclude>
           </excludes>
           <systemPropertyVariables>
             <slf4j.provider>org.slf4j.simple.SimpleServiceProvider</slf4j.provider>
@@ -276,13 +276,13 @@
     <profile>
       <id>ci</id>
       <properties>
-        <ngrid.test.slowClass>none</ngrid.test.slowClass>
+        <ngrid.test.excludedClasses>**/ShortAssemblyIT.java</ngrid.test.excludedClasses>
       </properties>
     </profile>
     <profile>
       <id>full</id>
       <properties>
-        <ngrid.test.slowClass>none</ngrid.test.slowClass>
+        <ngrid.test.excludedClasses>**/ShortAssemblyIT.java</ngrid.test.excludedClasses>
       </properties>
     </profile>
   </profiles>
