@@ -465,10 +465,7 @@ final class SingletonRunner implements SingletonRegistration {
     }
 
     private boolean join(long deadline) {
-        return Uninterruptibly.until(deadline, nanos -> {
-            TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
-            return !thread.isAlive();
-        });
+        return Uninterruptibly.join(thread, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     /** The lock as the instance sees it. Closing it must not release it before {@code stop} has returned. */
