@@ -60,7 +60,7 @@ public class ConfigurationCase extends KarafTestSupport {
     private void awaitWrites() {
         await("a node that accepts writes")
                 .atMost(Containers.TIMEOUT)
-                .until(() -> status("Writes").contains("accepted"));
+                .untilAsserted(() -> assertContains("accepted", status("Writes")));
     }
 
     /** Returns a line of {@code ngrid:status}, or an empty string if there is no such line or no node. */
@@ -144,6 +144,10 @@ public class ConfigurationCase extends KarafTestSupport {
                     .atMost(Containers.TIMEOUT)
                     .until(() -> status("Voters").contains("node-1, node-2"));
             awaitWrites();
+            // A listener writes this file. If it did so after NodeFile had deleted it, the node would refuse to leave.
+            await("the remembered peers")
+                    .atMost(Containers.TIMEOUT)
+                    .until(() -> Files.readString(NodeFile.IDENTITY).contains("peers="));
         }
     }
 

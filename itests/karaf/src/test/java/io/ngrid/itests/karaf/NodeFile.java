@@ -24,6 +24,7 @@ import org.osgi.service.cm.ConfigurationListener;
 final class NodeFile implements AutoCloseable {
     static final Path FILE = Path.of(System.getProperty("karaf.etc"), "io.ngrid.node.cfg");
 
+    static final Path IDENTITY = Path.of(System.getProperty("karaf.base"), "ngrid.identity");
     private static final String PID = "io.ngrid.node";
 
     private final ConfigurationAdmin admin;
@@ -45,7 +46,7 @@ final class NodeFile implements AutoCloseable {
 
     /** A test may have joined another cluster, which the node leaves only after its identity is deleted. */
     void restore() throws IOException {
-        Files.deleteIfExists(Path.of(System.getProperty("karaf.base"), "ngrid.identity"));
+        Files.deleteIfExists(IDENTITY);
         write(original);
     }
 
