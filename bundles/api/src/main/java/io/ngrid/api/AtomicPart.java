@@ -81,4 +81,15 @@ public sealed interface AtomicPart {
      * @since 1.4
      */
     record Holding(String lock, long token) implements AtomicPart {}
+
+    /**
+     * Adds to a counter; see {@link DistributedMap#adding(Object, long, Expiry)}.
+     *
+     * @param map the name of the map
+     * @param key the encoded key
+     * @param delta the number to add
+     * @param expiry the time to live of the entry
+     * @since 1.9
+     */
+    record Add(String map, byte[] key, long delta, Expiry expiry) implements AtomicPart {}
 }

@@ -281,4 +281,91 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     default AtomicPart putting(K key, V value, Expiry expiry) {
         throw new UnsupportedOperationException("putting");
     }
+
+    /**
+     * Adds to a counter, which keeps its expiry. This equals {@code addAndGet(key, delta, Expiry.KEEP)}.
+     *
+     * @param key the key
+     * @param delta the number to add, which may be negative
+     * @return the new value
+     * @since 1.9
+     */
+    default long addAndGet(K key, long delta) {
+        return addAndGet(key, delta, Expiry.KEEP);
+    }
+
+    /**
+     * Adds to a counter in a single write, which is applied once even across a failover. A counter is an ordinary entry
+     * whose value is a decimal {@code long}. An absent key counts as 0.
+     *
+     * @param key the key
+     * @param delta the number to add, which may be negative
+     * @param expiry the time to live of the entry
+     * @return the new value
+     * @throws ArithmeticException if the sum overflows or the value is not such a number; the entry is unchanged
+     * @throws UnsupportedOperationException unless the value codec is {@code string}, or {@code json} for {@link Long}
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
+     * @since 1.9
+     */
+    default long addAndGet(K key, long delta, Expiry expiry) {
+        throw new UnsupportedOperationException("addAndGet");
+    }
+
+    /**
+     * Returns a part that adds to a counter, which keeps its expiry. This equals {@code adding(key, delta, Expiry.KEEP)}.
+     *
+     * @param key the key
+     * @param delta the number to add, which may be negative
+     * @return the part, which has no effect until it is submitted
+     * @since 1.9
+     */
+    default AtomicPart adding(K key, long delta) {
+        return adding(key, delta, Expiry.KEEP);
+    }
+
+    /**
+     * Returns a part for {@link NGridNode#atomically} that works like {@link #addAndGet(Object, long, Expiry)}. If the
+     * addition fails, the step throws {@link ArithmeticException}, and none of its parts is applied.
+     *
+     * @param key the key
+     * @param delta the number to add, which may be negative
+     * @param expiry the time to live of the entry
+     * @return the part, which has no effect until it is submitted
+     * @since 1.9
+     */
+    default AtomicPart adding(K key, long delta, Expiry expiry) {
+        throw new UnsupportedOperationException("adding");
+    }
+
+    /**
+     * Gives an entry a new time to live, counted from now. This replaces any earlier expiry, and also applies to an entry
+     * that had none. The value and its version stay the same, and no listener is notified.
+     *
+     * @param key the key
+     * @param ttl the time to live; positive and at most {@link Delivery#MAX_DELAY}
+     * @return {@code false} if the key is absent
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
+     * @since 1.9
+     */
+    default boolean touch(K key, Duration ttl) {
+        throw new UnsupportedOperationException("touch");
+    }
+
+    /**
+     * Stores a value that ends with its owner. NGrid renews the entry's time to live until the handle is closed, the
+     * bundle releases this map, or the node is closed. The entry of an injected map also survives restarts of the node.
+     * If the process dies, the entry expires within its lease.
+     *
+     * <p>Like {@link #put(Object, Object)}, this call replaces any current value. Use a {@link DistributedLock} to exclude other writers.
+     *
+     * @param key the key
+     * @param value the value
+     * @param lease how long the entry lasts without a renewal, from one second to one hour
+     * @return the handle; close it to remove the entry
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
+     * @since 1.9
+     */
+    default HeldEntry<V> hold(K key, V value, Duration lease) {
+        throw new UnsupportedOperationException("hold");
+    }
 }

@@ -28,6 +28,8 @@ enum CallPolicy {
     REGISTER_CONSUMER,
     /** Runs the interface's default method on the proxy, so that what it starts survives node restarts. */
     ON_PROXY,
+    /** Holds an entry in this bundle rather than in the current node. */
+    HOLD,
     /** Fails immediately if there is no node. */
     NO_WAIT,
     /** Retried within {@code operation.timeout}. Any duration parameter is a lease, delay or TTL. */
@@ -121,6 +123,11 @@ enum CallPolicy {
                 compute(Object,BiFunction) computeIfAbsent(Object,Function) computeIfPresent(Object,BiFunction)
                 merge(Object,Object,BiFunction) putting(Object,Object) removing(Object) expecting(Object,long)
                 addListener(MapListener) addListener(MapListener,long) addListener(MapListener,MapPosition)""");
+        HOLD.assign(map, "hold(Object,Object,Duration)");
+        RETRY.assign(
+                map,
+                "addAndGet(Object,long) addAndGet(Object,long,Expiry) adding(Object,long) adding(Object,long,Expiry)");
+        RETRY.assign(map, "touch(Object,Duration)");
         NO_RETRY.assign(map, "putAll(Map) forEach(BiConsumer) replaceAll(BiFunction)");
 
         RETRY.assign(Delivery.class, """

@@ -8,6 +8,7 @@ import io.ngrid.api.consumer.Workers;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.held.HeldEntries;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -44,6 +45,8 @@ final class CurrentNode implements AutoCloseable {
     private final TaskTimer timer = new TaskTimer("ngrid-services-timer");
     private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
     private final Workers<CallTarget> workers = new Workers<>();
+    private final HeldEntries held =
+            new HeldEntries("ngrid-services-held-entries", new CurrentLeases(this), System::nanoTime, callbacks);
     private final CodecRegistry codecs = new CodecRegistry();
     private volatile @Nullable NGridNode node;
     private volatile long operationTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
@@ -69,6 +72,11 @@ final class CurrentNode implements AutoCloseable {
     /** The consumers of all queue services. Each is owned by the per-bundle view of its queue. */
     Workers<CallTarget> workers() {
         return workers;
+    }
+
+    /** The held entries of all map services. */
+    HeldEntries heldEntries() {
+        return held;
     }
 
     /** The codecs that bundles have registered. */
@@ -238,9 +246,10 @@ final class CurrentNode implements AutoCloseable {
                                 + " ms for one; see ngrid:status, the log, and the file io.ngrid.node.cfg");
     }
 
-    /** Deletes the temporary queues, and fails all waiting calls. */
+    /** Deletes the held entries and temporary queues, and fails all waiting calls. */
     @Override
     public void close() {
+        held.close();
         temporaries.forEach(RebindingTemporaryQueue::close);
         codecs.close();
         TreeMap<Long, AsyncCall> remaining;

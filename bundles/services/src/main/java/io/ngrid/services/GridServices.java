@@ -83,15 +83,16 @@ public final class GridServices {
         hook = BundleStopHook.register(
                 context,
                 nodes.workers()::closeAll,
-                this::unsubscribeListeners,
+                this::beforeShutdown,
                 bundle -> nodes.workers().close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle)));
     }
 
-    /** The node may stop before the listeners are unregistered, and could then no longer delete their subscriptions. */
-    private void unsubscribeListeners() {
+    /** The node may stop before the applications, and could then no longer delete their subscriptions and held entries. */
+    private void beforeShutdown() {
         Thread thread =
                 Threads.daemon("ngrid-services-shutdown", () -> subscribers.forEach(TopicConsumer::unsubscribe));
         thread.start();
+        nodes.heldEntries().close();
         try {
             thread.join(UNSUBSCRIBE_MILLIS);
         } catch (InterruptedException e) {

@@ -24,11 +24,11 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the files whose names only resemble that of a queue, topic or map file, such as io.ngrid.queues-orders.cfg. */
+/** Finds the files whose names only resemble that of a queue, topic, map or schedule file, such as io.ngrid.queues-orders.cfg. */
 @Component(service = ConfigurationListener.class, immediate = true)
 public final class IgnoredFiles implements ConfigurationListener {
     private static final Logger LOG = LoggerFactory.getLogger(IgnoredFiles.class);
-    private static final Pattern SIMILAR = Pattern.compile("io\\.ngrid\\.((?i:queue|topic|map)).*");
+    private static final Pattern SIMILAR = Pattern.compile("io\\.ngrid\\.((?i:queue|topic|map|schedule)).*");
 
     private final ConfigurationAdmin admin;
     private final SetupProblems problems;

@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapListener;
@@ -13,6 +14,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.spi.held.EntryOwner;
 import java.lang.ref.Reference;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -43,6 +45,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
     private final CallTarget target;
     private final CurrentNode nodes;
     private final boolean view;
+    private final EntryOwner entries;
     private final Map<Method, Object> views = new ConcurrentHashMap<>();
     private final Set<RebindingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
     private volatile @Nullable TopicSubscriptions topicSubscriptions;
@@ -56,6 +59,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
         this.target = target;
         this.nodes = nodes;
         this.view = view;
+        this.entries = new EntryOwner(nodes.heldEntries());
     }
 
     @Override
@@ -74,6 +78,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
                 register((QueueConsumer) Objects.requireNonNull(args[0], "consumer"));
                 yield null;
             }
+            case HOLD -> entries.hold((DistributedMap<?, ?>) proxy, args);
             case TRANSFER -> {
                 rejectSelf(args[0]);
                 yield forward(method, policy, args);
@@ -273,12 +278,16 @@ final class RetryingInvocationHandler implements InvocationHandler {
 
     boolean hasListeners() {
         TopicSubscriptions ofTopic = topicSubscriptions;
-        return !subscriptions.isEmpty() || nodes.workers().hasAny(target) || (ofTopic != null && ofTopic.isInUse());
+        return !subscriptions.isEmpty()
+                || entries.holdsAny()
+                || nodes.workers().hasAny(target)
+                || (ofTopic != null && ofTopic.isInUse());
     }
 
-    /** Closes the subscriptions and workers of a bundle that no longer uses the service. */
+    /** Closes the held entries, subscriptions and workers of a bundle that no longer uses the service. */
     void release() {
         released = true;
+        entries.release();
         subscriptions.forEach(MapSubscription::close);
         nodes.workers().close(target::equals);
         TopicSubscriptions ofTopic = topicSubscriptions;

@@ -26,8 +26,7 @@ package io.ngrid.spi;
  * search</td></tr>
  *   <tr><td>11</td><td>the provenance of subscriptions; lost deliveries that cost no attempt; the outcomes of
  * the sends and commits of clients; policies, and dead letters that are sent or have expired</td></tr>
- *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a
- * delay for the first retry</td></tr>
+ *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a delay for the first retry; counters, held entries and schedules</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -141,6 +140,12 @@ public final class FeatureLevel {
 
     /** Queues can have settings by key: a limit on dead letters, and a delay for the first retry of a client. */
     public static final int QUEUE_OPTIONS = 12;
+
+    /** Counters, held entries, and new deadlines for unchanged entries. */
+    public static final int COORDINATION = 12;
+
+    /** Elements are offered on a schedule, and nodes report their wall clocks to each other. */
+    public static final int SCHEDULES = 12;
 
     /** The highest level that this version supports. */
     public static final int LATEST = 12;

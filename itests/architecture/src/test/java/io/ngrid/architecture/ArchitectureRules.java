@@ -42,7 +42,9 @@ record ArchitectureRules(String base) {
             Map.entry("replication", List.of("api", "spi")),
             Map.entry("storage", List.of("api", "spi")),
             Map.entry("node", List.of("api", "spi")),
-            Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it embeds copies of both
+            Map.entry(
+                    "services",
+                    List.of("api", "spi.settings", "spi.callback", "spi.held")), // it embeds copies of those
             Map.entry("json", List.of("api")),
             Map.entry("amqp", List.of("api", "spi")),
             Map.entry("jms", List.of("api", "spi.settings")), // it embeds a copy

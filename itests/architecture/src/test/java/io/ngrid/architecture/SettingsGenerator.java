@@ -3,6 +3,7 @@ package io.ngrid.architecture;
 import static io.ngrid.architecture.GeneratedFiles.code;
 import static java.util.stream.Collectors.joining;
 
+import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.settings.ConfigKey;
 import io.ngrid.spi.settings.ConfigKey.Section;
@@ -30,6 +31,13 @@ record SettingsGenerator(GeneratedFiles files) {
         declaration(Settings.QUEUE);
         declaration(Settings.TOPIC);
         declaration(Settings.MAP);
+        files.putBlock(PAGE, "schedule", table(ScheduleFile.KEYS));
+        metatype(
+                "node/server",
+                "schedule",
+                "factoryPid",
+                "An element that is offered once in the cluster at each time of a cron expression.",
+                ScheduleFile.KEYS);
         defaultDeclaration(Settings.QUEUE);
         defaultDeclaration(Settings.MAP);
     }

@@ -3,6 +3,7 @@ package io.ngrid.api.consumer;
 import io.ngrid.api.NGridNode;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A node that attributes consumers and audit events to bundles. */
 public interface BundleAware {
@@ -40,4 +41,14 @@ public interface BundleAware {
      * @since 1.5
      */
     default void reportProblems(Supplier<List<ContainerProblem>> problems) {}
+
+    /**
+     * Returns the node's operations on held entries.
+     *
+     * @return null for a node of an earlier release
+     * @since 1.9
+     */
+    default @Nullable EntryLeases entryLeases() {
+        return null;
+    }
 }

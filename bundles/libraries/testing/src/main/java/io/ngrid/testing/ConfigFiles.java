@@ -76,7 +76,7 @@ final class ConfigFiles {
                 queue.deliveries());
     }
 
-    private static ConfigFile read(Path file) {
+    static ConfigFile read(Path file) {
         Path path = file.toAbsolutePath();
         Properties lines = new Properties();
         try (InputStream in = Files.newInputStream(path)) {

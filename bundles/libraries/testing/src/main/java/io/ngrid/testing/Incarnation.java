@@ -15,14 +15,17 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.held.HeldEntries;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -50,12 +53,14 @@ final class Incarnation {
     private final NodeInternals internals;
     private final GridClient client;
     private final ManualTime time;
+    private final HeldEntries held;
 
     /** The number of proposals that the result of the latest {@link #sync} is known to include. */
     private volatile long synced;
 
     /** Starts the node, and waits until it serves. */
-    Incarnation(NGridConfig config, HeapDisk disk, ManualTime time) {
+    Incarnation(NGridConfig config, HeapDisk disk, ManualTime time, HeldEntries held) {
+        this.held = held;
         this.time = time;
         internals = NodeInternals.start(
                 config,
@@ -81,6 +86,10 @@ final class Incarnation {
 
     NGridNode node() {
         return internals.node();
+    }
+
+    Scheduler scheduler() {
+        return ((Scheduler.Host) node()).scheduler();
     }
 
     /** The last applied state, which may lack recent writes. */
@@ -113,12 +122,14 @@ final class Incarnation {
             if (drains) {
                 internals.workers().drain();
             }
+            long due = scheduler().runDue();
             GridState state = sync();
             for (long left = nanos; left > 0; ) {
                 if (drains) {
                     state = handleExpiring(state, left, timeout, betweenSteps);
                 }
-                left -= step(state, left, drains);
+                left -= step(state, Math.min(left, nanosUntil(due)), drains);
+                due = scheduler().runDue();
                 state = sync();
                 if (left > 0) {
                     betweenSteps.run();
@@ -159,8 +170,9 @@ final class Incarnation {
                 .map(action -> ClusterCalls.writeInternal(client, action, TIMEOUT_NANOS, response -> true))
                 .toList()
                 .forEach(CompletableFuture::join);
-        GridState state = renewals.isEmpty() ? before : sync();
-        long step = renewals.isEmpty() && clientRenewals(state, left).isEmpty() ? left : covered;
+        boolean renewed = held.renewAhead(covered) || !renewals.isEmpty();
+        GridState state = renewed ? sync() : before;
+        long step = !renewed && clientRenewals(state, left).isEmpty() ? left : covered;
         if (!stops) { // a running worker would receive at each stop, and lose the lease in the next step
             time.add(step);
             return step;
@@ -238,6 +250,11 @@ final class Incarnation {
             });
         }
         return renewals;
+    }
+
+    private long nanosUntil(long epochMillis) {
+        return Math.max(
+                1, TimeUnit.NANOSECONDS.convert(Duration.between(time.instant(), Instant.ofEpochMilli(epochMillis))));
     }
 
     private long nanosToNextDeadline() {

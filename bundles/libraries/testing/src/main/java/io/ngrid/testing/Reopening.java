@@ -5,9 +5,11 @@ import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeldEntry;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.spi.gateway.GatewayHost;
+import io.ngrid.spi.held.EntryOwner;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -34,6 +36,7 @@ final class Reopening implements InvocationHandler {
     }
 
     private final Supplier<NGridNode> current;
+    private final EntryOwner entries;
     private final Opener opener;
 
     /** The codec of a topic, which its subscriptions share. */
@@ -46,16 +49,17 @@ final class Reopening implements InvocationHandler {
     private @Nullable NGridNode openedOn;
     private @Nullable Object target;
 
-    private Reopening(Supplier<NGridNode> current, Opener opener, @Nullable Codec<?> codec) {
+    private Reopening(Supplier<NGridNode> current, EntryOwner entries, Opener opener, @Nullable Codec<?> codec) {
+        this.entries = entries;
         this.codec = codec;
         this.current = current;
         this.opener = opener;
     }
 
-    static NGridNode node(Supplier<NGridNode> current) {
+    static NGridNode node(Supplier<NGridNode> current, EntryOwner entries) {
         Class<?>[] types = {NGridNode.class, GatewayHost.class};
         return (NGridNode) Proxy.newProxyInstance(
-                GatewayHost.class.getClassLoader(), types, new Reopening(current, current::get, null));
+                GatewayHost.class.getClassLoader(), types, new Reopening(current, entries, current::get, null));
     }
 
     /** Whether a handle stems from another result of {@link #node} than the given one. */
@@ -97,6 +101,9 @@ final class Reopening implements InvocationHandler {
                 default -> target().toString();
             };
         }
+        if (method.getReturnType() == HeldEntry.class) {
+            return entries.hold((DistributedMap<?, ?>) proxy, arguments);
+        }
         boolean isMapView = proxy instanceof Map && Collection.class.isAssignableFrom(method.getReturnType());
         if (!isMapView && !HANDLES.contains(method.getReturnType())) {
             return call(method, arguments);
@@ -108,7 +115,7 @@ final class Reopening implements InvocationHandler {
             again = () -> current.get().queue(name, shared);
         }
         boolean isTopic = method.getReturnType() == DistributedTopic.class;
-        Reopening handle = new Reopening(current, again, isTopic ? (Codec<?>) arguments[1] : null);
+        Reopening handle = new Reopening(current, entries, again, isTopic ? (Codec<?>) arguments[1] : null);
         var unused = handle.target(); // the call has its effect, or fails, now
         Object opened = handle.as(method.getReturnType());
         return isMapView ? views.computeIfAbsent(method, view -> opened) : opened;

@@ -14,12 +14,21 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.node.schedule.Definition;
+import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.settings.NodeSettings;
+import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.held.EntryOwner;
+import io.ngrid.spi.held.HeldEntries;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +46,10 @@ public final class TestNode implements AutoCloseable {
     private final NGridConfig config;
     private final HeapDisk disk = new HeapDisk();
     private final ManualTime time = new ManualTime();
+    private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-test-callback");
+    /** Its clock stands still, so that a lease ends only when the log says so. */
+    private final HeldEntries held = new HeldEntries("ngrid-test-held-entries", this::entryLeases, () -> 0, callbacks);
+
     private final NGridNode node;
 
     /** JUnit can close the node while the thread of a test that has timed out still restarts it. */
@@ -46,12 +59,18 @@ public final class TestNode implements AutoCloseable {
     private volatile Duration runTimeout = Duration.ofMinutes(1);
     private volatile boolean closed;
 
+    private final List<Runnable> scheduleFiles = new ArrayList<>(); // guarded by lifecycle
     private @Nullable LocalServer server; // guarded by lifecycle
 
     private TestNode(NGridConfig config) {
         this.config = config;
-        current = new Incarnation(config, disk, time);
-        node = Reopening.node(() -> current.node());
+        try {
+            current = new Incarnation(config, disk, time, held);
+        } catch (RuntimeException | Error e) {
+            callbacks.close();
+            throw e;
+        }
+        node = Reopening.node(() -> current.node(), new EntryOwner(held));
         // No lease would expire in the grace period after the election [Q8].
         current.advance(current.state().expiry().leaseGrace().end(), runTimeout, () -> {});
     }
@@ -124,6 +143,21 @@ public final class TestNode implements AutoCloseable {
         return created(ConfigFiles.map(node, file, keys, values));
     }
 
+    /**
+     * Starts the schedule that an {@code io.ngrid.schedule-*.cfg} file declares. {@link #advance} offers its occurrences, also after a restart.
+     *
+     * @throws ConfigurationException if the file is invalid, or its name is in use
+     * @since 1.9
+     */
+    public void schedule(Path file) {
+        synchronized (lifecycle) {
+            Definition definition = ScheduleFile.read(ConfigFiles.read(file));
+            Runnable declare = () -> open().scheduler().register(definition, file.toString());
+            declare.run();
+            scheduleFiles.add(declare);
+        }
+    }
+
     /** Otherwise the first call on any handle would create the queue, with the settings of that handle. */
     private static <E> DistributedQueue<E> created(DistributedQueue<E> queue) {
         var unused = queue.size();
@@ -178,10 +212,10 @@ public final class TestNode implements AutoCloseable {
     }
 
     /**
-     * Advances the cluster's time, and returns when every delay, TTL and lease that has ended has taken effect.
+     * Advances the cluster's time, and returns when every delay, TTL and lease that has ended has taken effect. Each occurrence of a schedule is offered at its due time.
      *
      * <p>Running workers first get their {@code shutdownGrace} to finish their current elements, and handle no others
-     * until this method returns, except in a queue whose elements would expire meanwhile. Locks, singletons, temporary queues and the
+     * until this method returns, except in a queue whose elements would expire meanwhile. Locks, singletons, held entries, temporary queues and the
      * messages that JMS clients hold stay with their owners. This method does not wait for JMS clients. The lease of a delivery
      * is not renewed if the test holds it, or if a listener calls this method.
      *
@@ -204,9 +238,9 @@ public final class TestNode implements AutoCloseable {
     /**
      * Stops the node as {@link NGridNode#close} does, and starts a new one from its files. The cluster's time does not move.
      *
-     * <p>Workers, listeners, singletons, held locks and temporary queues end with the old node. Its unsettled deliveries
+     * <p>Workers, listeners, singletons, held locks, temporary queues and registrations of schedules end with the old node. Its unsettled deliveries
      * return when their leases expire. As in production, no lease or deduplication window ends in the next five seconds.
-     * JMS connections stay open, and keep their transactions, subscriptions and temporary destinations.
+     * Held entries survive. JMS connections stay open, and keep their transactions, subscriptions and temporary destinations.
      */
     public void restart() {
         requireOutsideListener("restart");
@@ -217,7 +251,8 @@ public final class TestNode implements AutoCloseable {
             }
             old.close();
             disk.deleteSavedClock(); // it follows real time, so the node would warn that its clocks disagree
-            current = new Incarnation(config, disk, time);
+            current = new Incarnation(config, disk, time, held);
+            scheduleFiles.forEach(Runnable::run);
             if (server != null) {
                 server.bind(current.node());
                 current.awaitOwnersOfTemporaries();
@@ -286,6 +321,10 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
+    private @Nullable EntryLeases entryLeases() {
+        return ((BundleAware) current.node()).entryLeases();
+    }
+
     private Incarnation open() {
         if (closed) {
             throw new NodeClosedException("this test node is closed");
@@ -303,7 +342,9 @@ public final class TestNode implements AutoCloseable {
                 server = null;
             }
         }
+        held.close();
         current.node().close();
+        callbacks.close();
         disk.erase();
     }
 }

@@ -5,6 +5,8 @@ import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.held.EntryOwner;
+import io.ngrid.spi.held.HeldEntries;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,14 +15,16 @@ final class BundleClients {
     /** The owner for all gateways. The name of a bundle always ends with its ID. */
     static final String GATEWAYS = "gateways";
 
-    record Client(GridClient calls, AtomicSteps steps, CallbackExecutor callbacks) {}
+    record Client(GridClient calls, AtomicSteps steps, CallbackExecutor callbacks, EntryOwner entries) {}
 
     private final Map<String, Client> clients = new ConcurrentHashMap<>();
     private final EventLoopClient shared;
     private final CallbackExecutor callbacks;
+    private final HeldEntries held;
     private final long timeoutNanos;
 
-    BundleClients(EventLoopClient shared, CallbackExecutor callbacks, long timeoutNanos) {
+    BundleClients(EventLoopClient shared, CallbackExecutor callbacks, HeldEntries held, long timeoutNanos) {
+        this.held = held;
         this.shared = shared;
         this.callbacks = callbacks;
         this.timeoutNanos = timeoutNanos;
@@ -36,13 +40,14 @@ final class BundleClients {
     }
 
     private Client client(GridClient calls, CallbackExecutor executor) {
-        return new Client(calls, new AtomicSteps(calls, timeoutNanos), executor);
+        return new Client(calls, new AtomicSteps(calls, timeoutNanos), executor, new EntryOwner(held));
     }
 
-    /** Ends the threads of a bundle once its pending callbacks have returned. */
+    /** Removes the held entries of a bundle, and ends its threads once its pending callbacks have returned. */
     void bundleStopped(String bundle) {
         Client stopped = bundle.isEmpty() ? null : clients.remove(bundle);
         if (stopped != null) {
+            stopped.entries().release();
             stopped.callbacks().retire();
         }
     }

@@ -18,6 +18,8 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.Schedule;
+import io.ngrid.api.ScheduleRegistration;
 import io.ngrid.api.SingletonRegistration;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
@@ -43,6 +45,7 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.held.EntryOwner;
 import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeStatus;
@@ -238,8 +241,7 @@ class NodeHandle implements NGridNode, GatewayHost {
     }
 
     private void awaitAcknowledged() {
-        long index = ClusterCalls.readIndex(parts.client, parts.timeoutNanos);
-        parts.engine.stateWatch().awaitApplied(parts.engine::state, index, parts.timeoutNanos);
+        ClusterCalls.catchUp(parts.client, parts.timeoutNanos);
     }
 
     /** See {@link io.ngrid.spi.view.NodeView#elements}. */
@@ -295,6 +297,11 @@ class NodeHandle implements NGridNode, GatewayHost {
     public SingletonRegistration singleton(
             String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton) {
         return locks.singleton(name, lease, shutdownGrace, singleton);
+    }
+
+    @Override
+    public ScheduleRegistration schedule(Schedule schedule, AtomicPart offer) {
+        return parts.scheduler.schedule(schedule, offer, bundle);
     }
 
     @Override
@@ -383,8 +390,15 @@ class NodeHandle implements NGridNode, GatewayHost {
     private final class LocalReplica implements ClusterMap.Local {
         private final String map;
 
+        private final EntryOwner owner = client().entries();
+
         LocalReplica(String map) {
             this.map = map;
+        }
+
+        @Override
+        public EntryOwner entryOwner() {
+            return owner;
         }
 
         @Override

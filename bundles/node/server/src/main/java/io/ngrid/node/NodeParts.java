@@ -7,13 +7,18 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.lock.LeaseClock;
 import io.ngrid.node.client.lock.NodeLocks;
+import io.ngrid.node.client.map.ClusterLeases;
 import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.management.ManagementAgent;
+import io.ngrid.node.schedule.MedianClock;
+import io.ngrid.node.schedule.ScheduleStore;
+import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.held.HeldEntries;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
@@ -36,7 +41,10 @@ final class NodeParts {
     final CatalogClient definitions;
     final BundleClients clients;
     final NodeLocks locks;
+    final ClusterLeases leases;
+    private final HeldEntries held;
     final TemporaryQueues temporaries;
+    final Scheduler scheduler;
     final Backups backups;
     final CallbackExecutor callbacks;
     final ListenerThreads listenerThreads;
@@ -70,10 +78,21 @@ final class NodeParts {
         this.client = new EventLoopClient(config.nodeId(), engine, System::nanoTime, leaseClock, callbacks);
         this.backups = new Backups(config, engine, client, storage);
         this.definitions = new CatalogClient(client, timeoutNanos);
-        this.clients = new BundleClients(client, callbacks, timeoutNanos);
+        this.leases = new ClusterLeases(
+                client,
+                timeoutNanos,
+                () -> Objects.requireNonNull(engine.status()).clusterId());
+        this.held = new HeldEntries(
+                "ngrid-" + config.nodeId() + "-held-entries", () -> leases, System::nanoTime, callbacks);
+        this.clients = new BundleClients(client, callbacks, held, timeoutNanos);
         this.locks = new NodeLocks(config.nodeId(), client, timeoutNanos, listenerThreads, leaseClock);
         this.temporaries = new TemporaryQueues(config.nodeId(), client, timeoutNanos, listenerThreads);
-        this.management = new ManagementAgent(config, engine, locks::overdueSingletons, listenerThreads, savesEvents);
+        this.scheduler = new Scheduler(
+                config.nodeId(),
+                new ScheduleStore(client, timeoutNanos),
+                new MedianClock(config.nodeId(), dependencies.wallClock(), System::nanoTime));
+        this.management =
+                new ManagementAgent(config, engine, locks::overdueSingletons, listenerThreads, scheduler, savesEvents);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }
@@ -113,9 +132,11 @@ final class NodeParts {
     }
 
     void close() {
+        scheduler.close();
         locks.beginStoppingSingletons();
         workers.closeAll();
         locks.close();
+        held.close();
         temporaries.close();
         management.close();
         engine.close();

@@ -8,6 +8,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.api.consumer.BundleWrites;
 import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.Application;
@@ -16,6 +17,7 @@ import io.ngrid.node.client.ListenerHost;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
+import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
@@ -32,6 +34,7 @@ import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
@@ -51,7 +54,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
-final class RunningNode extends NodeHandle implements NodeView, ListenerHost, BundleAware {
+final class RunningNode extends NodeHandle
+        implements NodeView, ListenerHost, BundleAware, Scheduler.Host, Schedules.Host {
     /** Maximum time that {@link #statusNow} waits for an up-to-date status. */
     private static final long STATUS_TIMEOUT_NANOS = 1_000_000_000L;
 
@@ -225,6 +229,21 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
     }
 
     @Override
+    public EntryLeases entryLeases() {
+        return parts.leases;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return parts.scheduler;
+    }
+
+    @Override
+    public Schedules schedules() {
+        return parts.scheduler.admin();
+    }
+
+    @Override
     public void awaitCatalog() {
         var unused = statusNow();
     }
@@ -318,6 +337,7 @@ final class RunningNode extends NodeHandle implements NodeView, ListenerHost, Bu
 
     @Override
     public void closeLocks(String bundle) {
+        parts.scheduler.bundleStopped(bundle);
         parts.locks.bundleStopped(bundle);
         parts.temporaries.bundleStopped(bundle);
         parts.clients.bundleStopped(bundle);

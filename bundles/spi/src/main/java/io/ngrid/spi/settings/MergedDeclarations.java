@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MergedDeclarations {
     private static final Pattern DECLARING_FILE =
-            Pattern.compile("io\\.ngrid\\.(queue|topic|map|policy|jms\\.factory)([-~].*)?\\.cfg");
+            Pattern.compile("io\\.ngrid\\.(queue|topic|map|schedule|policy|jms\\.factory)([-~].*)?\\.cfg");
 
     private MergedDeclarations() {}
 

@@ -3,7 +3,7 @@ package io.ngrid.spi.view;
 /**
  * A problem in the setup of one container that does not prevent its node from running.
  *
- * @param subject {@code queue}, {@code topic} or {@code map}; empty if the problem concerns none of them
+ * @param subject {@code queue}, {@code topic}, {@code map} or {@code schedule}; empty if the problem concerns none of them
  * @param name the name of the subject, or else of the file
  * @param detail what is wrong, as a sentence that names the file or bundle
  */
@@ -26,6 +26,12 @@ public record SetupProblem(Kind kind, String subject, String name, String detail
         /** The activation of a component that references NGrid has failed. */
         COMPONENT_FAILED,
         /** A map listener keeps failing on one change. */
-        LISTENER_FAILING
+        LISTENER_FAILING,
+        /** A schedule cannot offer its element. */
+        SCHEDULE_BLOCKED,
+        /** The node declares a schedule differently from the cluster, whose definition applies. */
+        SCHEDULE_DIFFERS,
+        /** The clocks of the nodes differ, or a schedule omits occurrences that it has offered before a clock was set back. */
+        SCHEDULE_CLOCK
     }
 }

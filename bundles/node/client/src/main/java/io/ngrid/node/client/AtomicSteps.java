@@ -180,6 +180,9 @@ public final class AtomicSteps {
             Failures.requireLevel(
                     client, level, FeatureLevel.EXPECTING_STEPS, "atomic steps that have only expectations");
         }
+        if (needed >= FeatureLevel.COORDINATION) {
+            Failures.requireLevel(client, level, needed, "counters");
+        }
         if (large) {
             Failures.requireLevel(
                     client,
@@ -233,6 +236,8 @@ public final class AtomicSteps {
                         : action;
             } else if (part instanceof AtomicPart.PutWithExpiry expiring) {
                 return OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
+            } else if (part instanceof AtomicPart.Add add) {
+                return OptionActions.add(add);
             } else if (part instanceof AtomicPart.Holding holding) {
                 return new LockAction.Check(holding.lock(), holding.token());
             } else if (part instanceof AtomicPart.Remove remove) {

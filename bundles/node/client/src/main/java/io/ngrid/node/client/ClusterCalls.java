@@ -335,6 +335,11 @@ public final class ClusterCalls {
         return call(client, 0, client::readIndex, nanos).index();
     }
 
+    /** Waits until this node has applied every write that was acknowledged before this call. */
+    public static void catchUp(GridClient client, long nanos) {
+        client.stateWatch().awaitApplied(client::state, readIndex(client, nanos), nanos);
+    }
+
     public ReadResult read(Query query) {
         return read(query, timeoutNanos);
     }

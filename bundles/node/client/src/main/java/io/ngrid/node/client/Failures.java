@@ -34,6 +34,7 @@ public final class Failures {
             case STORAGE_FULL -> new StorageFullException("not executed: " + message);
             case SUBSCRIPTION_FULL -> new SubscriptionFullException("not executed: " + message);
             case NOT_ALLOWED -> new IllegalArgumentException(message);
+            case ARITHMETIC -> new ArithmeticException("not executed: " + message);
             case SUPERSEDED -> new OutcomeUnknownException("outcome unknown: " + message);
             case UNKNOWN_NAME, BAD_COMMAND, NOT_EMPTY, WRONG_STATE ->
                 new NotExecutedException("not executed: " + message);

@@ -15,7 +15,7 @@ public interface ListenerHost {
     /** Returns the same node, with all its interfaces, whose locks, singletons and temporary queues belong to a bundle. */
     NGridNode withLocksOf(String bundle);
 
-    /** Stops the singletons of a bundle, deletes its temporary queues, ends its callback threads, and notifies the holders of its locks, which are no longer renewed. */
+    /** Stops the singletons and schedules of a bundle, deletes its held entries and temporary queues, ends its callback threads, and notifies the holders of its locks, which are no longer renewed. */
     void closeLocks(String bundle);
 
     /** Stops listing a bundle as a consumer, so that it does not appear beside its replacement. */

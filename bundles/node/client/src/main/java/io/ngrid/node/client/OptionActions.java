@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
@@ -84,7 +85,20 @@ public final class OptionActions {
     }
 
     public static MapAction.PutWithExpiry put(MapAction.Put put, Expiry expiry) {
+        return new MapAction.PutWithExpiry(put, ttlNanos(expiry), expiry.keepExisting());
+    }
+
+    public static MapAction.Add add(AtomicPart.Add part) {
+        return new MapAction.Add(
+                part.map(),
+                part.key(),
+                part.delta(),
+                ttlNanos(part.expiry()),
+                part.expiry().keepExisting());
+    }
+
+    private static long ttlNanos(Expiry expiry) {
         Duration ttl = expiry.ttl();
-        return new MapAction.PutWithExpiry(put, ttl == null ? 0 : DurationLimits.ttl(ttl), expiry.keepExisting());
+        return ttl == null ? 0 : DurationLimits.ttl(ttl);
     }
 }

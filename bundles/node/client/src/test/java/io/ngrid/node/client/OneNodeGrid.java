@@ -34,6 +34,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.held.EntryOwner;
 import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -431,6 +432,11 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     /** A local replica of a map whose values come from a function. */
     public ClusterMap.Local local(Function<byte[], byte @Nullable []> values) {
         return new ClusterMap.Local() {
+            @Override
+            public EntryOwner entryOwner() {
+                throw new UnsupportedOperationException("held entries need a real node");
+            }
+
             @Override
             public byte @Nullable [] get(byte[] key) {
                 return values.apply(key);

@@ -1,5 +1,6 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Mark;
 import java.util.List;
@@ -74,7 +75,10 @@ public final class ActionCodec {
         FENCE(75, FeatureLevel.CLIENT_FAILOVER, ALONE),
         CHECK_CODEC(76, FeatureLevel.CLIENT_FAILOVER, ALONE),
         SEND_DEAD_LETTER(77, FeatureLevel.CONVENTIONS, ALONE),
-        BULK(80, FeatureLevel.DIAGNOSIS, ALONE);
+        BULK(80, FeatureLevel.DIAGNOSIS, ALONE),
+        ADD(81, FeatureLevel.COORDINATION, ALONE),
+        HOLD(82, FeatureLevel.COORDINATION, ALONE),
+        TOUCH(83, FeatureLevel.COORDINATION, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -180,6 +184,12 @@ public final class ActionCodec {
             case PUT_WITH_TTL -> putWithTtl(in);
             case PUT_WITH_EXPIRY ->
                 new MapAction.PutWithExpiry((MapAction.Put) read(Opcode.PUT, in), in.varint(), in.bool());
+            case ADD -> new MapAction.Add(in.string(), in.bytes(), in.varint(), in.varint(), in.bool());
+            case HOLD -> new MapAction.Hold((MapAction.Put) read(Opcode.PUT, in), in.varint());
+            case TOUCH ->
+                new MapAction.Touch(
+                        in.string(),
+                        in.list(in.varint(), each -> new Lease(each.bytes(), each.varint(), each.varint())));
             case OFFER_WITH -> QueueAction.OfferWith.read(in);
             case CANCEL_ELEMENT -> new ElementAction.Cancel(in.string(), in.varint());
             case RESTORE_KEYS ->
@@ -221,7 +231,7 @@ public final class ActionCodec {
     /** Whether the work of an action is proportional to its size, without decoding it. False for an unknown code. */
     static boolean isCheap(int code) {
         Opcode opcode = Opcode.BY_CODE[code];
-        return opcode != null && (opcode.batchable || opcode == Opcode.ATOMICALLY);
+        return opcode != null && (opcode.batchable || opcode == Opcode.ATOMICALLY || opcode == Opcode.ADD);
     }
 
     static int conditionCode(MapAction.Condition condition) {
@@ -289,6 +299,7 @@ public final class ActionCodec {
                     REMOVE,
                     OFFER_WITH,
                     PUT_WITH_EXPIRY,
+                    ADD,
                     CHECK_LOCK,
                     RECORD_MARK,
                     CHECK_CODEC,

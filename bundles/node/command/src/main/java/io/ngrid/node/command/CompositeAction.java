@@ -57,7 +57,7 @@ public sealed interface CompositeAction extends Action {
      * Executes all steps or none [Q19]. Returns {@link Result.Step}.
      *
      * @param conditions preconditions that must all hold
-     * @param steps any of {@link DeliveryAction.Ack}, {@link LockAction.Check}, {@link QueueAction.OfferWith}, {@link MapAction.PutWithExpiry}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
+     * @param steps any of {@link DeliveryAction.Ack}, {@link LockAction.Check}, {@link QueueAction.OfferWith}, {@link MapAction.PutWithExpiry}, {@link MapAction.Add}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
      *     unconditional {@link MapAction.Put} and {@link MapAction.Remove}
      */
     record Atomically(List<Condition> conditions, List<Action> steps) implements CompositeAction {

@@ -55,6 +55,10 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
         return new Footprint(true, entries, List.empty(), List.empty());
     }
 
+    static Footprint ofUnchangedSize(String map, byte[] key) {
+        return new Footprint(true, HashMap.of(new Entry(map, new ByteKey(key)), 0L), List.empty(), List.empty());
+    }
+
     static Footprint ofRemoval(StateView state, String map, byte[] key) {
         return new Footprint(
                 false,

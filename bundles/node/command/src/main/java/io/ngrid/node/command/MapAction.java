@@ -1,6 +1,8 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.ActionCodec.Opcode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -248,8 +250,127 @@ public sealed interface MapAction extends Action {
         }
     }
 
+    /**
+     * Adds to a decimal value [Q51]. Returns the sum as a {@link Result.Count}.
+     *
+     * @param ttlNanos 0 for the map's default
+     * @param keep whether an existing entry keeps its deadline
+     */
+    record Add(String map, byte[] key, long delta, long ttlNanos, boolean keep) implements MapAction {
+        /** The stored form of a counter. */
+        public static byte[] digits(long value) {
+            return Long.toString(value).getBytes(StandardCharsets.US_ASCII);
+        }
+
+        @Override
+        public long bytes() {
+            return key.length;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.ADD;
+        }
+
+        /** An existing counter continues while the maps are full, because it can grow by only 19 bytes. */
+        @Override
+        public Footprint footprint(StateView state) {
+            return state.memory(map, key) > 0
+                    ? Footprint.ofUnchangedSize(map, key)
+                    : Footprint.ofEntries(state, map, List.of(key), List.of(digits(delta)));
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(map);
+            out.bytes(key);
+            out.varint(delta);
+            out.varint(ttlNanos);
+            out.bool(keep);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
+        }
+    }
+
+    /** Like {@link PutWithTtl}, but returns the new version as a {@link Result.Count}, or 0 if the condition fails [Q52]. */
+    record Hold(MapAction.Put put, long ttlNanos) implements MapAction {
+        @Override
+        public String map() {
+            return put.map();
+        }
+
+        @Override
+        public long bytes() {
+            return put.bytes();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.HOLD;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return put.footprint(state);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            put.encodeFields(out);
+            out.varint(ttlNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
+        }
+    }
+
+    /** Sets the deadlines of entries without changing their versions [Q52]. Returns {@link Result.Touched}. */
+    record Touch(String map, List<Lease> leases) implements MapAction {
+        @Override
+        public long bytes() {
+            return leases.stream().mapToLong(lease -> lease.key().length).sum();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.TOUCH;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(map);
+            out.varint(leases.size());
+            for (Lease lease : leases) {
+                out.bytes(lease.key());
+                out.varint(lease.version());
+                out.varint(lease.nanos());
+            }
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
+        Result execute(Add action);
+
+        Result execute(Hold action);
+
+        Result execute(Touch action);
+
         Result execute(PutWithExpiry action);
 
         Result execute(Put action);

@@ -82,8 +82,11 @@ public sealed interface Result {
         }
     }
 
-    /** The number of elements affected. */
+    /** The number of elements affected, or another number that the action defines. */
     record Count(long value) implements Result {}
+
+    /** The result of {@link MapAction.Touch}, with the positions of the keys that are absent or have another version. */
+    record Touched(List<Integer> missed) implements Result {}
 
     /**
      * The result of {@link QueueAction.OfferWith}.
@@ -201,7 +204,9 @@ public sealed interface Result {
         /** The element does not exist, or its state or its destination does not allow the action. */
         WRONG_STATE(10),
         /** A durable subscription has no room for a publication [Q36]. */
-        SUBSCRIPTION_FULL(11);
+        SUBSCRIPTION_FULL(11),
+        /** A counter would overflow, or its value is not a number [Q51]. */
+        ARITHMETIC(12);
 
         private final int code;
 

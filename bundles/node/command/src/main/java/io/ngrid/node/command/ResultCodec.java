@@ -15,6 +15,7 @@ public final class ResultCodec {
     private static final int OFFERED = 11;
     private static final int LOCKED = 12;
     private static final int OFFERED_EACH = 13;
+    private static final int TOUCHED = 14;
 
     private ResultCodec() {}
 
@@ -67,6 +68,10 @@ public final class ResultCodec {
             out.u8(LOCKED);
             out.varint(locked.token());
             out.varint(locked.remainingNanos());
+        } else if (result instanceof Result.Touched touched) {
+            out.u8(TOUCHED);
+            out.varint(touched.missed().size());
+            touched.missed().forEach(out::varint);
         } else if (result instanceof Result.Done) {
             out.u8(DONE);
         } else {
@@ -94,6 +99,7 @@ public final class ResultCodec {
             case OFFERED -> offered(in);
             case OFFERED_EACH -> new Result.OfferedEach(in.list(in.integer(), ResultCodec::offered));
             case LOCKED -> new Result.Locked(in.varint(), in.varint());
+            case TOUCHED -> new Result.Touched(in.list(in.varint(), ByteReader::integer));
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };

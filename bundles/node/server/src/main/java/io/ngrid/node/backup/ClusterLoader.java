@@ -20,12 +20,14 @@ import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
+import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.view.Schedules;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -239,6 +241,11 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void map(Map next) {
+        if (ScheduleMap.isInternal(next.settings().name(), before.level())) {
+            throw new IllegalArgumentException(
+                    "map " + Schedules.MAP
+                            + " records which occurrences of schedules were offered, so loading it could repeat them: load it into another name");
+        }
         begin("map " + next.settings().name(), next.entries());
         name = next.settings().name();
         onlyDeadLetters = false;

@@ -10,6 +10,7 @@ import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.SavedItems;
+import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
@@ -296,7 +297,8 @@ public final class SavedGrid implements AutoCloseable {
         List<MapState> maps = state.maps()
                 .values()
                 .filter(map -> selection.hasMap(map.settings().name()))
-                .filter(map -> selection.map() != null || !map.settings().name().equals(GatewayNode.CLAIMS))
+                .filter(map ->
+                        selection.map() != null || !isInternal(map.settings().name()))
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
         List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();
@@ -336,6 +338,10 @@ public final class SavedGrid implements AutoCloseable {
         producers.forEach(to::producer);
 
         to.end();
+    }
+
+    private boolean isInternal(String map) {
+        return map.equals(GatewayNode.CLAIMS) || ScheduleMap.isInternal(map, state.level());
     }
 
     private static boolean isTopicSelected(Selection selection, QueueState subscription) {

@@ -9,6 +9,7 @@ import io.ngrid.api.consumer.ContainerProblem;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
@@ -74,6 +75,7 @@ public final class ManagementAgent implements AutoCloseable {
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
     private final ListenerThreads listeners;
+    private final Scheduler scheduler;
     private final NoticeBacklog backlog = new NoticeBacklog();
     private final EventLog events = new EventLog();
     private final OutageEvents outages = new OutageEvents(events, this::audit);
@@ -99,7 +101,9 @@ public final class ManagementAgent implements AutoCloseable {
             NodeEngine engine,
             Supplier<List<OverdueSingleton>> overdueSingletons,
             ListenerThreads listeners,
+            Scheduler scheduler,
             boolean savesEvents) {
+        this.scheduler = scheduler;
         this.listeners = listeners;
         this.config = config;
         this.engine = engine;
@@ -287,7 +291,11 @@ public final class ManagementAgent implements AutoCloseable {
                 engine.certificateExpiryMillis(),
                 shortened(consumerCompletion.apply(consumers.report(self, now))),
                 overdueSingletons.get(),
-                Stream.concat(containerProblems(), FailingListeners.of(listeners))
+                Stream.of(
+                                containerProblems(),
+                                FailingListeners.of(listeners),
+                                scheduler.problems().limit(MAX_PROBLEMS))
+                        .flatMap(each -> each)
                         .toList(),
                 policies.get(),
                 engine.upgradeMillis());
@@ -298,6 +306,9 @@ public final class ManagementAgent implements AutoCloseable {
         eventsSentNanos.keySet().retainAll(known);
         broadcast(
                 new Notice.Report(engine.level() >= DETAILS_LEVEL ? report : withoutDetails(report), events.digest()));
+        if (engine.level() >= FeatureLevel.SCHEDULES) {
+            broadcast(new Notice.Clock(scheduler.clock().ownMillis()));
+        }
     }
 
     /** Shortens descriptions instead of omitting more consumers, because their queues would appear to have none. */
@@ -339,6 +350,8 @@ public final class ManagementAgent implements AutoCloseable {
                 eventsSentNanos.put(from, now);
                 var unused = engine.operations().send(from, NoticeCodec.encode(new Notice.Events(events.entries())));
             }
+        } else if (notice instanceof Notice.Clock clock) {
+            scheduler.clock().received(from, clock.epochMillis());
         } else if (notice instanceof Notice.Events more) {
             merge(more.entries());
         } else if (notice instanceof Notice.Call call) {

@@ -10,6 +10,9 @@ sealed interface Notice {
     /** The sender's measurements, and the digest of its events. */
     record Report(NodeReport report, long digest) implements Notice {}
 
+    /** The sender's wall clock. Needs feature level 12. */
+    record Clock(long epochMillis) implements Notice {}
+
     record Events(List<EventLog.Entry> entries) implements Notice {}
 
     /** Asks the leader to run an operation. */

@@ -30,6 +30,7 @@ final class NoticeCodec {
     private static final int HOLDERS = 6;
     private static final int QUESTION = 7;
     private static final int ANSWER = 8;
+    private static final int CLOCK = 9;
 
     private NoticeCodec() {}
 
@@ -54,6 +55,9 @@ final class NoticeCodec {
                 out.u8(EVENTS);
                 out.varint(events.entries().size());
                 events.entries().forEach(entry -> write(out, entry));
+            } else if (notice instanceof Notice.Clock clock) {
+                out.u8(CLOCK);
+                out.fixed(clock.epochMillis());
             } else if (notice instanceof Notice.Call call) {
                 out.u8(CALL);
                 out.fixed(call.id());
@@ -104,6 +108,7 @@ final class NoticeCodec {
                         in.fixed(),
                         in.constant("command", Notice.Command.values(), command -> command.code),
                         in.string());
+            case CLOCK -> new Notice.Clock(in.fixed());
             case REPLY -> new Notice.Reply(in.fixed(), in.bool(), in.string());
             case HOLDER_QUERY ->
                 new Notice.HolderQuery(in.fixed(), in.string(), in.list(in.varint(), ByteReader::varint));

@@ -633,6 +633,11 @@ final class Execution implements Action.Executor {
         names.addMap(name);
     }
 
+    /** A schedule file alone must not keep a new node from joining its cluster later [M1]. */
+    void markUsedBy(MapState map) {
+        used = used || !ScheduleMap.isInternal(map.settings().name(), level);
+    }
+
     void markUsed() {
         used = true;
     }

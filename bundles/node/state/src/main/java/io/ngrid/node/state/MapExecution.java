@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
@@ -10,13 +12,16 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions on map entries, and expires entries. */
 final class MapExecution implements MapAction.Handler {
     private static final int EXPIRED = 7;
+    private static final int SHOWN_KEY_BYTES = 100;
 
     private final Execution execution;
     private final long index;
@@ -79,6 +84,72 @@ final class MapExecution implements MapAction.Handler {
         return map == null ? Execution.unknownMap(action.map()) : restore(map, action.entries());
     }
 
+    @Override
+    public Result execute(MapAction.Hold action) {
+        Result result = execute(new MapAction.PutWithTtl(action.put(), action.ttlNanos()));
+        return result instanceof Result.Previous previous ? new Result.Count(previous.done() ? index : 0) : result;
+    }
+
+    @Override
+    public Result execute(MapAction.Touch action) {
+        for (Lease lease : action.leases()) {
+            if (lease.nanos() < 1 || lease.nanos() > DeliveryAction.MAX_DELAY_NANOS) {
+                return Execution.invalid("a time to live of " + lease.nanos() + " ns");
+            }
+        }
+        MapState map = execution.map(action.map());
+        return map == null ? Execution.unknownMap(action.map()) : touch(map, action.leases());
+    }
+
+    private Result touch(MapState map, List<Lease> leases) {
+        MapState after = map;
+        List<Integer> missed = new ArrayList<>();
+        for (int i = 0; i < leases.size(); i++) {
+            Lease lease = leases.get(i);
+            ByteKey key = new ByteKey(lease.key());
+            StoredValue stored = after.entries().get(key);
+            if (stored != null && (lease.version() == EntryLeases.ANY_VERSION || lease.version() == stored.version())) {
+                after = after.touch(key, stored, deadline(map, lease.nanos()));
+            } else {
+                missed.add(i);
+            }
+        }
+        execution.store(map, after);
+        return new Result.Touched(List.copyOf(missed));
+    }
+
+    @Override
+    public Result execute(MapAction.Add action) {
+        MapState map = execution.map(action.map());
+        StoredValue before = map == null ? null : map.entries().get(new ByteKey(action.key()));
+        Long current = before == null ? Long.valueOf(0) : before.asCounter();
+        if (current == null) {
+            return notAdded(
+                    action,
+                    "its value is not a whole number of 64 bits, such as 42 or -7. Correct or remove the entry");
+        }
+        long sum;
+        try {
+            sum = Math.addExact(current, action.delta());
+        } catch (ArithmeticException e) {
+            return notAdded(action, "its value is " + current + ", so the sum would overflow a long");
+        }
+        MapAction.Put put =
+                new MapAction.Put(action.map(), action.key(), MapAction.Add.digits(sum), MapAction.Condition.ALWAYS, 0);
+        Result result = execute(new MapAction.PutWithExpiry(put, action.ttlNanos(), action.keep()));
+        return result instanceof Result.Failed ? result : new Result.Count(sum);
+    }
+
+    private static Result notAdded(MapAction.Add action, String cause) {
+        // The message is stored, so it must not depend on the Unicode version of the JDK.
+        String key = new String(
+                        action.key(), 0, Math.min(action.key().length, SHOWN_KEY_BYTES), StandardCharsets.ISO_8859_1)
+                .replaceAll("[^ -~]", "?");
+        return Execution.rejected(
+                Result.Reason.ARITHMETIC,
+                "cannot add " + action.delta() + " to key '" + key + "' of map " + action.map() + ": " + cause);
+    }
+
     /** A {@code ttlNanos} of 0 selects the map's default TTL. */
     private Result put(MapState map, MapAction.Put put, long ttlNanos, boolean keep) {
         ByteKey key = new ByteKey(put.key());
@@ -117,7 +188,7 @@ final class MapExecution implements MapAction.Handler {
 
     private MapState put(MapState map, ByteKey key, @Nullable StoredValue before, StoredValue value) {
         MapState after = map.put(key, before, value);
-        execution.markUsed();
+        execution.markUsedBy(map);
         execution.store(map, after);
         execution.changed(new MapChange(map.settings().name(), index, key.bytes(), value.value()));
         return after;

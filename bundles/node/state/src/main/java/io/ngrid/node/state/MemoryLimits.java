@@ -59,7 +59,10 @@ public final class MemoryLimits {
         }
         Footprint footprint = FanOut.footprint(state, action);
         String noRoom = mapsFull ? maps.rejection(state, footprint) : null;
-        if (noRoom != null && !GatewayClaims.isExempt(state, action) && !expectsReplacedValue(state, action)) {
+        if (noRoom != null
+                && !GatewayClaims.isExempt(state, action)
+                && !ScheduleMap.isExempt(state, footprint)
+                && !expectsReplacedValue(state, action)) {
             return noRoom;
         }
         if (tooManyHeld && addsHeld(state, footprint)) {

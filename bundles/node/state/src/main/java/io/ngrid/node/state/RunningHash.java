@@ -30,6 +30,7 @@ final class RunningHash {
     private static final int OFFERED = 15;
     private static final int LOCKED = 16;
     private static final int OFFERED_EACH = 17;
+    private static final int TOUCHED = 18;
 
     private long hash;
 
@@ -117,6 +118,10 @@ final class RunningHash {
         } else if (result instanceof Result.Locked locked) {
             add(LOCKED);
             add(locked.token());
+        } else if (result instanceof Result.Touched touched) {
+            add(TOUCHED);
+            add(touched.missed().size());
+            touched.missed().forEach(position -> add(position.longValue()));
         } else if (result instanceof Result.Step step) {
             add(STEP);
             add(step.verdict().code());

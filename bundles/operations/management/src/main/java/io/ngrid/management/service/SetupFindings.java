@@ -78,12 +78,31 @@ final class SetupFindings {
                         problem,
                         "That node's log has the exception, under listener_failed. Remove its cause, or correct or close the listener."
                                 + " The change is retried at least once a minute.");
+            case SCHEDULE_BLOCKED ->
+                warning(
+                        "schedule-blocked",
+                        node,
+                        problem,
+                        "Remove the cause. The latest occurrence is then offered, and other schedules continue meanwhile.");
+            case SCHEDULE_DIFFERS ->
+                warning(
+                        "schedule-differs",
+                        node,
+                        problem,
+                        "Give all nodes the same definition. If no node has the one in effect any more, run ngrid:schedule-delete "
+                                + problem.name() + ".");
+            case SCHEDULE_CLOCK ->
+                warning(
+                        "schedule-clock",
+                        node,
+                        problem,
+                        "Check the clocks of all nodes. To run a job that is omitted meanwhile, use ngrid:schedule-run.");
             case FILE_IGNORED ->
                 warning(
                         "file-ignored",
                         node,
                         problem,
-                        "Rename it to io.ngrid.queue-<label>.cfg, io.ngrid.topic-<label>.cfg or io.ngrid.map-<label>.cfg, or remove it.");
+                        "Rename it to io.ngrid.queue-<label>.cfg, io.ngrid.topic-<label>.cfg, io.ngrid.map-<label>.cfg or io.ngrid.schedule-<label>.cfg, or remove it.");
         };
     }
 

@@ -5,6 +5,7 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.Expiry;
+import io.ngrid.api.HeldEntry;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSettings;
@@ -12,6 +13,8 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Versioned;
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
@@ -27,6 +30,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.held.EntryOwner;
 import io.ngrid.spi.view.Audit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +62,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         MapWatch watch();
 
         ListenerThreads listenerThreads();
+
+        /** The application that has opened the map. */
+        EntryOwner entryOwner();
 
         /** How long to wait for the leader in a call that also works without one; 0 if there is none to wait for. */
         default long leaderWaitNanos() {
@@ -312,6 +319,42 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return calls.writeAsync(
                 calls.byKeyLevel(level -> new MapAction.Remove(name, payloads.encodeKey(key, level), null)),
                 this::previousValue);
+    }
+
+    // ---- counters and leases
+
+    @Override
+    public long addAndGet(K key, long delta, Expiry expiry) {
+        MapAction.Add add = OptionActions.add(addition(key, delta, expiry));
+        Failures.requireLevel(client, calls.level(), add.level(), "counters");
+        return calls.write(Result.Count.class, add).value();
+    }
+
+    @Override
+    public AtomicPart adding(K key, long delta, Expiry expiry) {
+        AtomicPart part = addition(key, delta, expiry);
+        calls.ensureCreated();
+        return part;
+    }
+
+    private AtomicPart.Add addition(K key, long delta, Expiry expiry) {
+        payloads.requireCounters();
+        byte[] encoded = payloads.encodeKey(key);
+        Payloads.checkTogether(encoded, MapAction.Add.digits(Long.MIN_VALUE)); // or the entry could not be restored
+        return new AtomicPart.Add(name, encoded, delta, Objects.requireNonNull(expiry, "expiry"));
+    }
+
+    @Override
+    public boolean touch(K key, Duration ttl) {
+        Action touch = new MapAction.Touch(
+                name, List.of(new Lease(payloads.encodeKey(key), EntryLeases.ANY_VERSION, DurationLimits.ttl(ttl))));
+        Failures.requireLevel(client, calls.level(), touch.level(), "touch");
+        return calls.write(Result.Touched.class, touch).missed().isEmpty();
+    }
+
+    @Override
+    public HeldEntry<V> hold(K key, V value, Duration lease) {
+        return local.entryOwner().hold(this, key, value, lease);
     }
 
     // ---- optimistic updates: functions and equals run on the calling thread

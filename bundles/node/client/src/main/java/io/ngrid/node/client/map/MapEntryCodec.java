@@ -3,8 +3,10 @@ package io.ngrid.node.client.map;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ final class MapEntryCodec<K, V> {
     private final Codec<V> values;
     private final IntSupplier keyLevel;
     private final IntSupplier level;
+    private volatile boolean counts;
 
     /**
      * Creates the codec.
@@ -83,6 +86,26 @@ final class MapEntryCodec<K, V> {
                     description + " (" + bytes.length + " bytes) cannot be decoded by codec " + codec.name() + ": "
                             + e.getMessage(),
                     e);
+        }
+    }
+
+    /** Requires that the value codec can read every number that an addition may store. */
+    void requireCounters() {
+        if (!counts && !readsDecimals()) {
+            throw new UnsupportedOperationException(
+                    "map " + map + " cannot hold counters, because its value codec " + values.name()
+                            + " does not store every long as decimal text. Use a map whose value codec is string, or json for java.lang.Long");
+        }
+        counts = true;
+    }
+
+    private boolean readsDecimals() {
+        byte[] longest = MapAction.Add.digits(Long.MIN_VALUE);
+        try {
+            return List.of("string", "json").contains(values.name())
+                    && Arrays.equals(longest, values.encode(values.decode(longest)));
+        } catch (CodecException e) {
+            return false;
         }
     }
 

@@ -112,6 +112,7 @@ final class CallAdmission {
         boolean settles = action instanceof DeliveryAction.Settling
                 || action instanceof LockAction
                 || action instanceof CatalogAction.RenewTemporary
+                || action instanceof MapAction.Touch
                 || GatewayClaims.isClaim(action);
         return settles ? settling : others;
     }

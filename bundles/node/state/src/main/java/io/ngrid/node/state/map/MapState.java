@@ -87,6 +87,19 @@ public record MapState(
                 history.put(key, before == null ? StoredValue.NO_DEADLINE : before.deadline(), value.deadline()));
     }
 
+    /** Moves the deadline of an entry, which does not count as a put. */
+    public MapState touch(ByteKey key, StoredValue before, long deadline) {
+        return new MapState(
+                created,
+                settings,
+                entries.put(key, new StoredValue(before.value(), before.version(), deadline)),
+                bytes,
+                puts,
+                removes,
+                keyLevel,
+                history.put(key, before.deadline(), deadline));
+    }
+
     public MapState remove(ByteKey key, StoredValue before, long index) {
         long freed = key.length() + before.value().length;
         return new MapState(

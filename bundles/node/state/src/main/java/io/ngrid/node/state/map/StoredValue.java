@@ -1,5 +1,7 @@
 package io.ngrid.node.state.map;
 
+import io.ngrid.node.command.MapAction;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredValue(byte[] value, long version, long deadline) {
     public static final long NO_DEADLINE = 0;
+
+    private static final int MAX_DIGITS = MapAction.Add.digits(Long.MIN_VALUE).length;
+
+    /** The value as a number. It is null for any spelling that an addition would not write, such as {@code 007}. */
+    public @Nullable Long asCounter() {
+        if (value.length > MAX_DIGITS) {
+            return null;
+        }
+        try {
+            long number = Long.parseLong(new String(value, StandardCharsets.US_ASCII));
+            return Arrays.equals(value, MapAction.Add.digits(number)) ? number : null;
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -1,0 +1,57 @@
+package io.ngrid.node.schedule;
+
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+
+/**
+ * The instants of a cron expression in a time zone, in epoch milliseconds.
+ *
+ * <p>When daylight saving time changes, an expression that selects every hour follows the elapsed time. For any other, a
+ * local time that does not exist occurs at the change, and one that exists twice occurs only the first time.
+ */
+record Occurrences(CronFields fields, ZoneId zone) {
+    /** The first occurrence after a time. */
+    long next(long afterMillis) {
+        Instant from = Instant.ofEpochMilli(afterMillis);
+        ZoneOffset offset = zone.getRules().getOffset(from);
+        LocalDateTime start = LocalDateTime.ofInstant(from, offset)
+                .truncatedTo(ChronoUnit.MINUTES)
+                .plusMinutes(1);
+        while (true) {
+            LocalDateTime local = fields.firstFrom(start);
+            ZoneOffsetTransition change = zone.getRules().nextTransition(from);
+            if (change == null || local.isBefore(change.getDateTimeBefore())) {
+                if (fields.hasEveryHour() || local.atZone(zone).getOffset().equals(offset)) {
+                    return local.toInstant(offset).toEpochMilli();
+                }
+                start = local.plusMinutes(1);
+            } else if (!fields.hasEveryHour() && local.isBefore(change.getDateTimeAfter())) {
+                return change.getInstant().toEpochMilli();
+            } else {
+                from = change.getInstant();
+                offset = change.getOffsetAfter();
+                start = change.getDateTimeAfter();
+            }
+        }
+    }
+
+    /** The last occurrence up to a time, given an earlier one. It bisects, because a clock can jump by decades. */
+    long latest(long known, long untilMillis) {
+        long found = known;
+        long bound = untilMillis;
+        while (next(found) <= bound) {
+            long middle = found + (bound - found) / 2;
+            long later = next(middle);
+            if (later <= bound) {
+                found = later;
+            } else {
+                bound = middle;
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,104 @@
+package io.ngrid.node.schedule;
+
+import io.ngrid.api.CodecException;
+import io.ngrid.api.Names;
+import io.ngrid.api.Schedule;
+import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.ConfigKey;
+import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.Value;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of an {@code io.ngrid.schedule-*.cfg} file. */
+public final class ScheduleFile {
+    private static final Value<String> NAME =
+            Value.text(Settings.name("map").allowed()).map(name -> Names.check("schedule", name));
+    private static final Value<String> CRON =
+            Value.text(CronFields.ALLOWED).map(text -> CronFields.parse(text).text());
+    private static final Value<ZoneId> ZONE =
+            Value.text("a time zone, such as Europe/Berlin or UTC").map(ScheduleFile::zone);
+
+    /** The table from which the metatype and the manual are generated. */
+    public static final List<ConfigKey<ScheduleFile>> KEYS = List.of(
+            ConfigKey.of("name", NAME, (ScheduleFile file, String name) -> file.name = name)
+                    .described("The name of the schedule. It is required."),
+            ConfigKey.withoutComment("cron", CRON, (ScheduleFile file, String cron) -> file.cron = cron)
+                    .within("the five fields of Unix cron")
+                    .described("When the element is offered, as in `30 2 * * MON-FRI`. It is required."),
+            ConfigKey.of("zone", ZONE, (ScheduleFile file, ZoneId zone) -> file.zone = zone)
+                    .described(
+                            "The time zone of `cron`. It is required, because the default zones of the nodes could differ."),
+            ConfigKey.withoutComment(
+                            "queue",
+                            Settings.name("queue"),
+                            (ScheduleFile file, String queue) -> file.targets.add(queue))
+                    .described("The queue that receives the element. Set either this key or `topic`."),
+            ConfigKey.withoutComment(
+                            "topic",
+                            Settings.name("topic"),
+                            (ScheduleFile file, String topic) -> file.targets.add(Names.ofTopic(topic)))
+                    .described("The topic to which the element is published."),
+            ConfigKey.of(
+                            "element",
+                            Value.text("text of at most 8 KiB"),
+                            (ScheduleFile file, String element) -> file.element = element)
+                    .described(
+                            "The element, for a target with the codec `string`, `bytes`, `json` or `ngrid.amqp`. Without this key, it is the name of the schedule."),
+            ConfigKey.of(
+                            "missed",
+                            Value.oneOf(Schedule.Missed.class),
+                            (ScheduleFile file, Schedule.Missed missed) -> file.missed = missed)
+                    .byDefault(Schedule.Missed.ONCE)
+                    .described(
+                            "After a downtime, `once` offers the latest missed occurrence, and `skip` offers none that is more than a minute late."));
+
+    private final List<String> targets = new ArrayList<>();
+    private @Nullable String name;
+    private @Nullable String cron;
+    private @Nullable ZoneId zone;
+    private @Nullable String element;
+    private Schedule.Missed missed = Schedule.Missed.ONCE;
+
+    private ScheduleFile() {}
+
+    /** @throws ConfigurationException if the file is invalid */
+    public static Definition read(ConfigFile source) {
+        ScheduleFile file = new ScheduleFile();
+        KEYS.forEach(key -> key.reader().accept(source, file));
+        source.refuseOtherKeys();
+        Schedule schedule = new Schedule(
+                required(source, "name", NAME, file.name),
+                required(source, "cron", CRON, file.cron),
+                required(source, "zone", ZONE, file.zone),
+                file.missed);
+        if (file.targets.size() != 1) {
+            throw source.error("queue", "or topic must be set, but not both", null);
+        }
+        try {
+            return Definition.ofText(
+                    schedule, file.targets.get(0), Objects.requireNonNullElse(file.element, schedule.name()));
+        } catch (IllegalArgumentException | CodecException e) {
+            throw source.error("element", "is not allowed: " + e.getMessage(), e);
+        }
+    }
+
+    private static <T> T required(ConfigFile source, String key, Value<T> kind, @Nullable T value) {
+        if (value == null) {
+            throw source.error(key, "is missing; allowed: " + kind.allowed(), null);
+        }
+        return value;
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package io.ngrid.node.schedule;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.NGridException;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.Printable;
+import io.ngrid.api.Schedule;
+import io.ngrid.api.ScheduleRegistration;
+import io.ngrid.api.StorageFullException;
+import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.view.Schedules;
+import io.ngrid.spi.view.SetupProblem;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the schedules that one node declares, once a second. Its thread exists only while there are any. Thread-safe. */
+public final class Scheduler implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+    private static final long TICK_MILLIS = 1_000;
+
+    /** Implemented by the node. */
+    public interface Host {
+        Scheduler scheduler();
+    }
+
+    private final String node;
+    private final ScheduleStore store;
+    private final MedianClock clock;
+    private final TaskTimer timer;
+    private final Map<String, Registration> registered = new ConcurrentSkipListMap<>();
+    /** Held while schedules are advanced, which blocks on the cluster. */
+    private final Object running = new Object();
+
+    private TaskTimer.@Nullable Task tick; // guarded by this
+
+    public Scheduler(NodeId node, ScheduleStore store, MedianClock clock) {
+        this.node = node.value();
+        this.store = store;
+        this.clock = clock;
+        this.timer = new TaskTimer("ngrid-" + node + "-schedules");
+    }
+
+    public MedianClock clock() {
+        return clock;
+    }
+
+    public Schedules admin() {
+        return new ScheduleAdmin(store, clock);
+    }
+
+    /** See {@link io.ngrid.api.NGridNode#schedule}. */
+    public ScheduleRegistration schedule(Schedule schedule, AtomicPart offer, String bundle) {
+        Definition definition = Definition.of(schedule, offer);
+        store.requireLevel();
+        return register(definition, bundle);
+    }
+
+    /**
+     * Starts a schedule without blocking. Below its feature level, it waits and reports that.
+     *
+     * @param owner a bundle or a file; empty in plain Java
+     */
+    public synchronized Registration register(Definition definition, String owner) {
+        if (timer.isClosed()) {
+            throw new NodeClosedException("not executed: the node is closed");
+        }
+        Registration existing = registered.get(definition.name);
+        if (existing != null && !existing.deleted) {
+            throw new ConfigurationException("schedule " + definition.name + " is already declared on this node"
+                    + (existing.owner.isEmpty()
+                            ? "; close that registration first"
+                            : " by " + existing.owner + "; remove that declaration")
+                    + ", or choose another name");
+        }
+        Registration added = new Registration(definition, owner);
+        tickAfter(0);
+        registered.put(definition.name, added);
+        return added;
+    }
+
+    private synchronized void tickAfter(long millis) {
+        TaskTimer.Task next = timer.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::tick);
+        if (tick != null) {
+            tick.cancel();
+        }
+        tick = next;
+    }
+
+    private void tick() {
+        synchronized (this) {
+            if (registered.isEmpty()) {
+                return;
+            }
+            tickAfter(TICK_MILLIS - Math.floorMod(clock.millis(), TICK_MILLIS));
+        }
+        try {
+            var unused = runDue();
+        } catch (NGridException e) { // the node reports why it cannot serve
+            LOG.debug("schedules wait for the cluster: {}", e.getMessage());
+        }
+    }
+
+    /** Offers everything that is due. Returns the next due time in epoch milliseconds, or {@link Long#MAX_VALUE}. */
+    public long runDue() {
+        long next = Long.MAX_VALUE;
+        synchronized (running) {
+            if (!registered.isEmpty()) {
+                store.catchUp();
+                for (Registration each : registered.values()) {
+                    next = Math.min(next, each.run());
+                }
+            }
+        }
+        return next;
+    }
+
+    public Stream<SetupProblem> problems() {
+        if (registered.isEmpty()) {
+            return Stream.empty();
+        }
+        Stream<SetupProblem> clocks = clock.outliers().entrySet().stream()
+                .map(each -> new SetupProblem(
+                        SetupProblem.Kind.SCHEDULE_CLOCK,
+                        "",
+                        each.getKey().value(),
+                        "the clock of " + each.getKey() + " is about "
+                                + Printable.duration(
+                                        Duration.ofMinutes(Math.round(Math.abs(each.getValue()) / 60_000.0)))
+                                + (each.getValue() > 0 ? " ahead of" : " behind")
+                                + " the median of the nodes' clocks, which schedules follow"));
+        return Stream.concat(clocks, registered.values().stream().flatMap(each -> each.runner.problems()));
+    }
+
+    public void bundleStopped(String bundle) {
+        registered.values().stream().filter(each -> each.owner.equals(bundle)).forEach(Registration::close);
+    }
+
+    /** Starts no further occurrences. One that is in flight ends with the node's other calls. */
+    @Override
+    public synchronized void close() {
+        timer.shutdown();
+        registered.clear();
+    }
+
+    /** One declaration on this node. */
+    public final class Registration implements ScheduleRegistration {
+        private final String name;
+        private final String owner;
+        private final ScheduleRunner runner;
+        /** It stays registered until the cluster has recorded the deletion. */
+        private volatile boolean deleted;
+
+        private Registration(Definition definition, String owner) {
+            this.name = definition.name;
+            this.owner = owner;
+            this.runner = new ScheduleRunner(node, definition, store, clock);
+        }
+
+        private long run() {
+            if (deleted) {
+                try {
+                    withdraw();
+                } catch (ConfigurationException | StorageFullException e) { // must not stop the other schedules
+                    LOG.debug("the deletion of schedule {} is retried: {}", name, e.getMessage());
+                }
+                return Long.MAX_VALUE;
+            }
+            if (registered.get(name) == this) {
+                runner.run();
+            }
+            return runner.nextDue();
+        }
+
+        private void withdraw() {
+            var unused = store.change(
+                    name, state -> new ScheduleState.Step(state.withoutNodes(Set.of(node)), ScheduleState.NEVER));
+            registered.remove(name, this);
+        }
+
+        /** Like {@link #delete}, without waiting. */
+        public void deleteLater() {
+            synchronized (Scheduler.this) {
+                if (registered.computeIfAbsent(name, absent -> this) != this) {
+                    throw new IllegalStateException(
+                            "schedule " + name + " was registered again; delete it through that registration");
+                }
+                deleted = true;
+                tickAfter(0);
+            }
+        }
+
+        @Override
+        public void delete() {
+            deleteLater();
+            synchronized (running) {
+                withdraw();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (!deleted) {
+                registered.remove(name, this);
+            }
+        }
+    }
+}

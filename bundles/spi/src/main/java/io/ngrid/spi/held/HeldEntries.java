@@ -1,0 +1,119 @@
+package io.ngrid.spi.held;
+
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.TaskTimer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the periodic work for all held entries of a node or container. Thread-safe. */
+public final class HeldEntries implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HeldEntries.class);
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Provides the node, which a container can replace at any time. */
+    public interface Nodes {
+        /** The current node, or null if there is none. */
+        @Nullable
+        EntryLeases current();
+
+        /** Runs a blocking call. An implementation that can lack a node waits for one. */
+        default <T> T call(Function<EntryLeases, T> call) {
+            return call.apply(Objects.requireNonNull(current()));
+        }
+    }
+
+    final Nodes nodes;
+    final LongSupplier clock;
+    final TaskTimer timer;
+    final CallbackExecutor callbacks;
+    private final AtomicLong loggedSecond = new AtomicLong(Long.MIN_VALUE);
+
+    // Guarded by this.
+    private final Map<String, MapRenewal> maps = new HashMap<>();
+    private boolean ticking;
+    private boolean closed;
+
+    /**
+     * Creates an instance, which has a thread only while it has entries.
+     *
+     * @param clock times the leases, in nanoseconds
+     * @param callbacks runs application code
+     */
+    public HeldEntries(String threadName, Nodes nodes, LongSupplier clock, CallbackExecutor callbacks) {
+        this.nodes = nodes;
+        this.clock = clock;
+        this.callbacks = callbacks;
+        this.timer = new TaskTimer(threadName);
+    }
+
+    /** Returns false if this instance is closed. */
+    synchronized boolean add(EntryHandle<?> entry) {
+        if (!ticking) {
+            timer.schedule(TICK_NANOS, this::tick);
+            ticking = true;
+        }
+        maps.computeIfAbsent(entry.map, map -> new MapRenewal(map, this)).add(entry);
+        return !closed;
+    }
+
+    /** An outage loses all entries at once, so this logs at most one per second. */
+    void logLoss(String map, String cause) {
+        long second = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
+        if (loggedSecond.getAndSet(second) != second) {
+            LOG.warn("event=entry_lost map={}: a held entry is lost, because {}", map, cause);
+        }
+    }
+
+    private synchronized List<MapRenewal> maps() {
+        return List.copyOf(maps.values());
+    }
+
+    private void tick() {
+        try {
+            maps().forEach(MapRenewal::tick);
+        } catch (RuntimeException e) { // the timer itself repeats a task that runs out of memory
+            scheduleNext();
+            throw e;
+        }
+        scheduleNext();
+    }
+
+    private synchronized void scheduleNext() {
+        maps.values().removeIf(MapRenewal::isEmpty);
+        ticking = !maps.isEmpty();
+        if (ticking) {
+            timer.schedule(TICK_NANOS, this::tick);
+        }
+    }
+
+    /**
+     * Renews all entries for their lease and an additional time, which the test node is about to skip.
+     *
+     * @return whether there are any
+     */
+    public boolean renewAhead(long nanos) {
+        List<MapRenewal> all = maps();
+        all.forEach(map -> map.renewAhead(nanos).join());
+        return !all.isEmpty();
+    }
+
+    /** Removes all entries. It waits for only a second, because their leases expire anyway. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        EntryHandle.closeAll(maps().stream().flatMap(MapRenewal::entries).toList(), 1);
+        timer.close();
+    }
+}
