@@ -97,6 +97,18 @@ public interface Codec<T> {
     }
 
     /**
+     * Returns whether one key starts with another exactly if its bytes start with the other's bytes, which
+     * {@link DistributedMap#entriesWithPrefix} requires. NGrid calls this method on the result of {@link #forKeys}. A
+     * wrapping codec that leaves the bytes unchanged should delegate it.
+     *
+     * @return {@code true} for {@code string} and {@code bytes}; {@code false} by default
+     * @since 1.9
+     */
+    default boolean preservesPrefixes() {
+        return false;
+    }
+
+    /**
      * Decodes an object.
      *
      * @param bytes the result of {@link #encode(Object, int)} at any level and on any node; must not be modified

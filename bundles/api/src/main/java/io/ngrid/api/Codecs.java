@@ -120,6 +120,11 @@ public final class Codecs {
         }
 
         @Override
+        public boolean preservesPrefixes() {
+            return true;
+        }
+
+        @Override
         public byte[] decode(byte[] bytes) {
             return bytes.clone();
         }
@@ -141,6 +146,11 @@ public final class Codecs {
             } catch (CharacterCodingException e) {
                 throw new CodecException("the string contains an unpaired surrogate and cannot be encoded as UTF-8", e);
             }
+        }
+
+        @Override
+        public boolean preservesPrefixes() {
+            return true;
         }
 
         @Override

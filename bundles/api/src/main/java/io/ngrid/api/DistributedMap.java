@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -31,7 +32,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * entries in pages. Their streams do not report a size. Removal through a value or an entry, including through an
  * iterator, succeeds only if the key still has that value, so it never discards a concurrent update. Iterators and bulk
  * operations visit the entries that existed when they started; they may also visit later entries, but only on a node
- * that lags behind the leader.
+ * that lags behind the leader. Bulk removals are not atomic: one that throws may have removed some entries.
  *
  * <p><b>Object methods.</b> {@code equals} and {@code hashCode} follow the contract of {@link java.util.Map}: they read
  * the entire map from the cluster and can fail like any other read, so avoid putting these maps into hash-based
@@ -69,6 +70,24 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      */
     @Nullable
     V getLocal(K key);
+
+    /**
+     * Returns the entries whose keys start with a prefix, in the unsigned order of their encoded keys. The cost depends on
+     * the entries that the caller consumes, not on the size of the map.
+     *
+     * <p>The stream includes all acknowledged writes, and the caller's earlier asynchronous ones. It is a snapshot, which
+     * remains readable if the node closes. Only a node that lags fetches pages from the leader instead: its stream may
+     * include later writes, and can fail like any read.
+     *
+     * @param prefix the prefix; an empty one selects all entries
+     * @return a stream of unmodifiable entries, which need not be closed
+     * @throws UnsupportedOperationException unless the key codec {@linkplain Codec#preservesPrefixes preserves prefixes}
+     * @throws CodecException if the prefix cannot be encoded, for example because it splits a surrogate pair
+     * @since 1.9
+     */
+    default Stream<Entry<K, V>> entriesWithPrefix(K prefix) {
+        throw new UnsupportedOperationException("entriesWithPrefix");
+    }
 
     /**
      * Asynchronous variant of {@link #get}.

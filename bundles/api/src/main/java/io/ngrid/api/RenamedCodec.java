@@ -35,6 +35,11 @@ record RenamedCodec<T>(Codec<T> codec, List<String> names) implements Codec<T> {
     }
 
     @Override
+    public boolean preservesPrefixes() {
+        return codec.preservesPrefixes();
+    }
+
+    @Override
     public T decode(byte[] bytes) {
         return codec.decode(bytes);
     }

@@ -112,7 +112,7 @@ enum CallPolicy {
                 putIfAbsent(Object,Object,Expiry) replaceIfVersion(Object,long,Object,Expiry)
                 merge(Object,Object,BiFunction,Expiry) putting(Object,Object,Expiry)""");
         RETRY.assign(map, """
-                containsKey(Object) containsValue(Object)
+                containsKey(Object) containsValue(Object) entriesWithPrefix(Object)
                 get(Object) getAsync(Object) getOrDefault(Object,Object) getVersioned(Object)
                 put(Object,Object) put(Object,Object,Duration) putAsync(Object,Object)
                 putIfAbsent(Object,Object) putIfAbsentAsync(Object,Object)

@@ -124,6 +124,11 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
     }
 
     @Override
+    public boolean preservesPrefixes() {
+        return current().codec().preservesPrefixes();
+    }
+
+    @Override
     public Object decode(byte[] bytes) {
         Bound used;
         try {

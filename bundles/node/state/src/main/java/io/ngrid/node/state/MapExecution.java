@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.MapEvent;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
@@ -119,7 +120,8 @@ final class MapExecution implements MapAction.Handler {
         MapState after = map.put(key, before, value);
         execution.markUsed();
         execution.store(map, after);
-        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), value.value()));
+        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), value.value())
+                .replacing(before == null ? null : before.value()));
         return after;
     }
 
@@ -146,14 +148,14 @@ final class MapExecution implements MapAction.Handler {
         Long version = remove.version();
         boolean holds = before != null && (version == null || before.version() == version);
         if (before != null && holds) {
-            remove(map, key, before);
+            remove(map, key, before, MapEvent.Kind.REMOVED);
         }
         return previous(holds, before);
     }
 
-    private void remove(MapState map, ByteKey key, StoredValue before) {
+    private void remove(MapState map, ByteKey key, StoredValue before, MapEvent.Kind cause) {
         execution.store(map, map.remove(key, before, index));
-        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), null));
+        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), null, cause, before.value()));
     }
 
     private Result clear(MapState map) {
@@ -170,7 +172,7 @@ final class MapExecution implements MapAction.Handler {
             throw new IllegalStateException(
                     "map " + map.settings().name() + " does not contain the expiring key " + key);
         }
-        remove(map, key, before);
+        remove(map, key, before, MapEvent.Kind.EXPIRED);
         execution.transitions(map.created(), key.hashCode(), EXPIRED);
     }
 

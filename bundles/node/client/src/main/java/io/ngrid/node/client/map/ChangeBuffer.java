@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of a map that one listener has yet to receive, in log order [L3]. A buffer that overflows is compacted: it drops the puts, which
@@ -18,17 +19,29 @@ final class ChangeBuffer {
     @SuppressWarnings("JdkObsolete") // an ArrayDeque that has failed to grow cannot even be cleared [D5]
     private final Queue<MapChange> changes = new LinkedList<>();
 
+    private final boolean keepsPrevious;
     private long bytes;
     private boolean compacted;
 
+    /** Only while the buffer is compacted. */
+    private @Nullable PreviousValues skipped;
+
+    ChangeBuffer(boolean keepsPrevious) {
+        this.keepsPrevious = keepsPrevious;
+    }
+
     void add(MapChange change) {
+        if (skipped != null) {
+            skipped.record(change);
+        }
         if (compacted && change.key() == null) { // a clear supersedes all earlier removals
             changes.clear();
             bytes = 0;
         }
         if (!compacted || change.value() == null) {
-            changes.add(change);
-            bytes += sizeOf(change);
+            MapChange kept = keepsPrevious && !compacted ? change : change.withoutPrevious();
+            changes.add(kept);
+            bytes += sizeOf(kept);
         }
     }
 
@@ -36,6 +49,7 @@ final class ChangeBuffer {
     void compact() {
         List<MapChange> all = takeAll();
         compacted = true;
+        skipped = keepsPrevious ? new PreviousValues() : null;
         all.forEach(this::add);
     }
 
@@ -51,9 +65,25 @@ final class ChangeBuffer {
         return bytes;
     }
 
+    /** The size of the previous values of a compacted buffer, which {@link #bytes} excludes. */
+    long skippedBytes() {
+        return skipped == null ? 0 : skipped.bytes();
+    }
+
+    /** Removes the previous values of a compacted buffer, and stops recording them. */
+    PreviousValues takeSkipped() {
+        PreviousValues taken = skipped == null ? new PreviousValues() : skipped;
+        skipped = null;
+        return taken;
+    }
+
+    long firstIndex() {
+        return changes.element().index();
+    }
+
     /** Removes the changes of the first log entry. */
     ArrayDeque<MapChange> takeEntry() {
-        long index = changes.element().index();
+        long index = firstIndex();
         ArrayDeque<MapChange> entry = new ArrayDeque<>(1);
         while (!changes.isEmpty() && changes.element().index() == index) {
             bytes -= sizeOf(changes.element());
@@ -72,12 +102,18 @@ final class ChangeBuffer {
         changes.clear();
         bytes = 0;
         compacted = false;
+        skipped = null;
     }
 
     /** Only a compacted buffer counts the overhead, because the number of its changes has no other limit. */
     private long sizeOf(MapChange change) {
-        byte[] key = change.key();
-        byte[] value = change.value();
-        return (key == null ? 0L : key.length) + (value == null ? 0 : value.length) + (compacted ? REMOVAL_BYTES : 0);
+        return length(change.key())
+                + length(change.value())
+                + length(change.previous())
+                + (compacted ? REMOVAL_BYTES : 0);
+    }
+
+    private static long length(byte @Nullable [] array) {
+        return array == null ? 0 : array.length;
     }
 }

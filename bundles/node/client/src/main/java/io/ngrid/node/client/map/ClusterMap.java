@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,7 +255,13 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
             MapListener<? super K, ? super V> listener, Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         Objects.requireNonNull(listener, "listener");
         calls.ensureCreated();
-        return new DecodingMapListener<>(local.listenerThreads(), name, payloads, listener, subscribe);
+        return new DecodingMapListener<>(
+                local.listenerThreads(),
+                name,
+                payloads,
+                listener,
+                () -> client.read(new Query.MapSize(name), calls.timeoutNanos()),
+                subscribe);
     }
 
     @Override
@@ -338,7 +345,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     /** The first attempt uses {@code known} instead of a read. */
-    private boolean replaceWhile(
+    boolean replaceWhile(
             byte[] key,
             OptimisticUpdate.@Nullable Current known,
             Predicate<byte @Nullable []> matches,
@@ -519,6 +526,12 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     @Override
+    public Stream<Entry<K, V>> entriesWithPrefix(K prefix) {
+        return PrefixScan.stream(name, payloads.encodePrefix(prefix), calls, local)
+                .map(entry -> Map.entry(payloads.decodeKey(entry.key), payloads.decodeValue(entry.value)));
+    }
+
+    @Override
     public Set<K> keySet() {
         return keySet;
     }
@@ -573,6 +586,10 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     MapPageIterator pages() {
         return new MapPageIterator(name, calls, local);
+    }
+
+    ViewRemovals<K, V> removals() {
+        return new ViewRemovals<>(this, client, calls, local.watch());
     }
 
     boolean contains(Object key, Object value) {

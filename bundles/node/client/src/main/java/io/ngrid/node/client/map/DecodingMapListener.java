@@ -1,18 +1,23 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.api.MapEvent;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.CodecUnavailableException;
+import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.ListenerThreads;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +32,18 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     private static final ListenerThread.Call SKIP = () -> {};
 
+    private static final Duration LEADER_RETRY_DELAY = Duration.ofSeconds(1);
+
+    private record Event<K, V>(
+            MapEvent.Kind kind,
+            K key,
+            @Nullable V value,
+            @Nullable V previousValue,
+            long index) implements MapEvent<K, V> {}
+
+    private final String map;
+    private final Supplier<CompletableFuture<GridClient.ReadResult>> leaderRead;
+    private final boolean needsPreviousValues;
     private final MapEntryCodec<K, V> payloads;
     private final MapListener<? super K, ? super V> listener;
     private final ListenerThread thread;
@@ -36,18 +53,42 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     /** The current change, ready to deliver. Listener thread only. */
     private ListenerThread.Call decoded = SKIP;
 
+    /** Whether to ask the leader for its commit index. Listener thread only. */
+    private boolean needsCommitIndex;
+
+    private volatile boolean leaderReadFailed;
+
     DecodingMapListener(
             ListenerThreads threads,
             String map,
             MapEntryCodec<K, V> payloads,
             MapListener<? super K, ? super V> listener,
+            Supplier<CompletableFuture<GridClient.ReadResult>> leaderRead,
             Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         this.payloads = payloads;
         this.listener = listener;
+        this.map = map;
+        this.leaderRead = leaderRead;
+        this.needsPreviousValues = overrides(listener, "onChange", MapEvent.class);
+        this.needsCommitIndex = overrides(listener, "onCaughtUp", long.class);
         this.thread = new ListenerThread(threads, map, listener, this::deliver, this::unsubscribe);
         this.subscription = subscribe.apply(this);
         thread.signal();
         thread.start();
+    }
+
+    /** A listener must not spend its buffer or the leader's time on information that it ignores. */
+    private static boolean overrides(MapListener<?, ?> listener, String method, Class<?> parameter) {
+        try {
+            return listener.getClass().getMethod(method, parameter).getDeclaringClass() != MapListener.class;
+        } catch (NoSuchMethodException | LinkageError e) { // another of its methods may name a missing optional class
+            return true;
+        }
+    }
+
+    @Override
+    public boolean needsPreviousValues() {
+        return needsPreviousValues;
     }
 
     @Override
@@ -57,10 +98,32 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     private void deliver() {
         try {
+            if (needsCommitIndex) {
+                requestCommitIndex();
+                needsCommitIndex = false;
+            }
             subscription.deliverPending();
+            if (leaderReadFailed && thread.backOff(LEADER_RETRY_DELAY)) {
+                leaderReadFailed = false;
+                needsCommitIndex = true;
+                signal();
+            }
         } catch (InterruptedException closed) {
             unsubscribe();
         }
+    }
+
+    /** Only the leader knows whether this node is current. Local changes are delivered while it cannot be reached. */
+    private void requestCommitIndex() {
+        var unused = leaderRead.get().whenComplete((read, error) -> {
+            if (error == null) {
+                subscription.reportCaughtUpFrom(read.index());
+            } else {
+                LOG.debug("a listener of map {} waits for a leader", map, error);
+                leaderReadFailed = true;
+                signal();
+            }
+        });
     }
 
     private void unsubscribe() {
@@ -69,15 +132,25 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     @Override
     public void accept(MapChange change) throws InterruptedException {
+        repeatUntilHandled(() -> attempt(change));
+        decoded = SKIP;
+    }
+
+    @Override
+    public void caughtUp(long index) throws InterruptedException {
+        repeatUntilHandled(() ->
+                thread.call(() -> listener.onCaughtUp(index), () -> "map=" + map + " onCaughtUp will be repeated"));
+    }
+
+    private void repeatUntilHandled(BooleanSupplier attempt) throws InterruptedException {
         backoff.reset();
-        for (int failures = 1; !attempt(change); failures++) {
+        for (int failures = 1; !attempt.getAsBoolean(); failures++) {
             thread.reportFailures(failures);
             if (!thread.backOff(Duration.ofNanos(backoff.nextNanos()))) {
                 throw new InterruptedException("the listener is closed");
             }
         }
         thread.reportFailures(0);
-        decoded = SKIP;
     }
 
     /** Makes two calls, because the subscription may be closed while the codec runs. */
@@ -95,11 +168,9 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
         }
         try {
             K key = payloads.decodeKey(keyBytes);
-            if (valueBytes == null) {
-                return () -> listener.onRemove(key, change.index());
-            }
-            V value = payloads.decodeValue(valueBytes);
-            return () -> listener.onPut(key, value, change.index());
+            V value = valueBytes == null ? null : payloads.decodeValue(valueBytes);
+            V previous = decodePrevious(change);
+            return eventCall(listener, change, key, value, previous);
         } catch (CodecException e) {
             if (CodecUnavailableException.causeOf(e) != null) {
                 throw e; // the change is intact, and is retried until the codec returns
@@ -110,6 +181,26 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
                     change.index(),
                     Printable.trace(e));
             return SKIP;
+        }
+    }
+
+    /** Names the listener's type arguments, which may be supertypes of the map's. */
+    private static <A, B> ListenerThread.Call eventCall(
+            MapListener<A, B> listener, MapChange change, A key, @Nullable B value, @Nullable B previous) {
+        return () -> listener.onChange(new Event<>(change.kind(), key, value, previous, change.index()));
+    }
+
+    /** The change that replaces an undecodable value must still be delivered. */
+    private @Nullable V decodePrevious(MapChange change) {
+        byte[] bytes = change.previous();
+        try {
+            return bytes == null ? null : payloads.decodeValue(bytes);
+        } catch (CodecException e) {
+            if (CodecUnavailableException.causeOf(e) != null) {
+                throw e;
+            }
+            LOG.debug("map={} index={}: the previous value cannot be decoded", map, change.index(), Printable.trace(e));
+            return null;
         }
     }
 

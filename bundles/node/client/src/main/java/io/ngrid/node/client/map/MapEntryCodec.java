@@ -41,6 +41,16 @@ final class MapEntryCodec<K, V> {
         return Payloads.encode(keys, (K) Objects.requireNonNull(key, "key"), forLevel, "a key");
     }
 
+    byte[] encodePrefix(K prefix) {
+        Objects.requireNonNull(prefix, "prefix");
+        if (!keys.preservesPrefixes()) {
+            throw new UnsupportedOperationException(
+                    "map " + map + " cannot be scanned by prefix, because its key codec " + keys.name()
+                            + " does not preserve prefixes: use a map with the key codec string or bytes, or filter entrySet()");
+        }
+        return encodeKey(prefix);
+    }
+
     /** Encodes a value, and checks that it fits into one operation together with its key. */
     byte[] encodeValue(V value, byte[] key) {
         return encodeValue(value, key, level.getAsInt());

@@ -24,7 +24,7 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
         /** 0 if unknown, for example after {@code setValue}. */
         long version;
 
-        private StoredEntry(byte[] key, byte[] value, long version) {
+        StoredEntry(byte[] key, byte[] value, long version) {
             this.key = key;
             this.value = value;
             this.version = version;
@@ -47,6 +47,14 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
         if (snapshot != null) {
             this.page = read(null);
         }
+    }
+
+    /** Pages through the leader's current entries after a key. */
+    MapPageIterator(String map, ClusterCalls calls, byte[] after) {
+        this.map = map;
+        this.calls = calls;
+        this.snapshot = null;
+        this.page = calls.read(Answer.Page.class, new Query.MapPage(map, after, PAGE));
     }
 
     private static boolean isFull(Answer.Page page) {

@@ -46,6 +46,22 @@ final class MapViews {
             map.clear();
         }
 
+        /** Removes the elements without scanning the map. */
+        abstract boolean removeEach(Collection<?> elements);
+
+        /** Iterates over the smaller collection, like {@link AbstractSet#removeAll}. */
+        @Override
+        public boolean removeAll(Collection<?> elements) {
+            Objects.requireNonNull(elements, "elements");
+            return size() > elements.size() ? removeEach(elements) : removeIf(elements::contains);
+        }
+
+        @Override
+        public boolean retainAll(Collection<?> elements) {
+            Objects.requireNonNull(elements, "elements");
+            return removeIf(element -> !elements.contains(element));
+        }
+
         /** Like {@link AbstractSet#equals}, but in one pass over the map instead of one request per element. */
         @Override
         public boolean equals(@Nullable Object object) {
@@ -91,6 +107,16 @@ final class MapViews {
         @Override
         public boolean remove(Object key) {
             return map.removeKey(map.payloads().encodeKey(key));
+        }
+
+        @Override
+        public boolean removeIf(Predicate<? super K> filter) {
+            return map.removals().keysIf(Objects.requireNonNull(filter, "filter"));
+        }
+
+        @Override
+        boolean removeEach(Collection<?> keys) {
+            return map.removals().keys(keys);
         }
     }
 
@@ -140,7 +166,7 @@ final class MapViews {
         @Override
         public boolean removeIf(Predicate<? super V> filter) {
             Objects.requireNonNull(filter, "filter");
-            return removeMatching(map, entry -> filter.test(value(entry)));
+            return map.removals().unchangedIf(entry -> filter.test(value(entry)));
         }
 
         @Override
@@ -195,18 +221,13 @@ final class MapViews {
         @Override
         public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
             Objects.requireNonNull(filter, "filter");
-            return removeMatching(map, entry -> filter.test(new MapEntry<>(map, entry)));
+            return map.removals().unchangedIf(entry -> filter.test(new MapEntry<>(map, entry)));
         }
-    }
 
-    private static boolean removeMatching(ClusterMap<?, ?> map, Predicate<MapPageIterator.StoredEntry> filter) {
-        boolean removed = false;
-        MapPageIterator pages = map.pages();
-        while (pages.hasNext()) {
-            MapPageIterator.StoredEntry entry = pages.next();
-            removed |= filter.test(entry) && map.removeUnchanged(entry);
+        @Override
+        boolean removeEach(Collection<?> entries) {
+            return map.removals().entries(entries);
         }
-        return removed;
     }
 
     private static boolean safeContains(Set<?> set, Object element) {

@@ -29,7 +29,7 @@ public final class MapWatch {
     /** Maximum number of buffered changes per listener. */
     static final int MAX_CHANGES = 10_000;
 
-    /** Maximum size of the buffered keys and values of all listeners together. */
+    /** Maximum size of the buffered keys, values and previous values of all listeners together. */
     static final long MAX_BYTES = 32 << 20;
 
     private static final UUID UNKNOWN_CLUSTER = MapPosition.START.clusterId();
@@ -46,6 +46,18 @@ public final class MapWatch {
 
         /** Reports that {@link Subscription#deliverPending} has work. Must not block. */
         default void signal() {}
+
+        /** Whether to buffer previous values, which makes the buffer overflow sooner. Must be constant. */
+        default boolean needsPreviousValues() {
+            return false;
+        }
+
+        /**
+         * Reports that the sink has handled all changes up to an index; see {@link Subscription#reportCaughtUpFrom}.
+         *
+         * @throws InterruptedException if the sink was closed
+         */
+        default void caughtUp(long index) throws InterruptedException {}
     }
 
     /** Here because all map handles of a node share this object. */
@@ -103,19 +115,27 @@ public final class MapWatch {
         long upperBound = 0;
         for (Subscription subscription : subscriptions) {
             subscription.add(changes);
-            upperBound += subscription.buffer.bytes();
+            upperBound += subscription.buffer.bytes() + subscription.buffer.skippedBytes();
         }
         while (upperBound > MAX_BYTES && bufferedBytes() > MAX_BYTES) {
-            Collections.max(subscriptions, Comparator.comparingLong(Subscription::countedBytes))
+            Collections.max(
+                            subscriptions,
+                            Comparator.comparingLong(each -> each.countedBytes() + each.buffer.skippedBytes()))
                     .overflow();
         }
     }
 
-    /** The listeners of one map share their changes, so only the longest buffer of each map counts. */
+    /** Listeners that share their changes, so that only the longest of their buffers counts. */
+    private record Sharing(String map, boolean previousValues) {}
+
     private long bufferedBytes() {
-        Map<String, Long> longest = new HashMap<>();
-        subscriptions.forEach(subscription -> longest.merge(subscription.map, subscription.countedBytes(), Math::max));
-        return longest.values().stream().mapToLong(Long::longValue).sum();
+        Map<Sharing, Long> longest = new HashMap<>();
+        long unshared = 0;
+        for (Subscription each : subscriptions) {
+            longest.merge(new Sharing(each.map, each.sink.needsPreviousValues()), each.countedBytes(), Math::max);
+            unshared += each.buffer.skippedBytes();
+        }
+        return unshared + longest.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Switches to another state, without the entries in between having been applied. */
@@ -160,6 +180,7 @@ public final class MapWatch {
         if (otherCluster) {
             subscriptions.forEach(Subscription::checkCluster);
         }
+        subscriptions.forEach(Subscription::signalIfCaughtUpIsDue);
         notifyAll();
     }
 
@@ -231,14 +252,14 @@ public final class MapWatch {
     }
 
     /** Changes to deliver, and the position after the last of them. */
-    private record Batch(ArrayDeque<MapChange> changes, UUID cluster, long upTo, boolean resets) {}
+    private record Batch(ArrayDeque<MapChange> changes, UUID cluster, long upTo, boolean resets, boolean caughtUp) {}
 
     /** A sink and its position. */
     public final class Subscription {
         private final String map;
         private final Sink sink;
 
-        private final ChangeBuffer buffer = new ChangeBuffer();
+        private final ChangeBuffer buffer;
         private UUID cluster;
         private long index;
 
@@ -251,6 +272,10 @@ public final class MapWatch {
         /** The position is invalid in this cluster. */
         private boolean reset;
 
+        /** The lowest index at which the sink counts as caught up. */
+        private long caughtUpFrom = Long.MAX_VALUE;
+
+        private boolean owesCaughtUp;
         private boolean lagLogged;
         private boolean cancelled;
 
@@ -260,6 +285,7 @@ public final class MapWatch {
             this.index = after.index();
             this.reset = reset;
             this.sink = sink;
+            this.buffer = new ChangeBuffer(sink.needsPreviousValues());
         }
 
         /** The index up to which the sink has handled all changes. */
@@ -267,6 +293,25 @@ public final class MapWatch {
             synchronized (MapWatch.this) {
                 return index;
             }
+        }
+
+        /** Enables {@link Sink#caughtUp}: when the sink has reached an index, and after each later catch-up from the state. */
+        public void reportCaughtUpFrom(long commitIndex) {
+            synchronized (MapWatch.this) {
+                caughtUpFrom = Math.max(1, commitIndex);
+                signalIfCaughtUpIsDue();
+            }
+        }
+
+        /** The entry that the sink waits for need not change its map. */
+        private void signalIfCaughtUpIsDue() {
+            if (isCaughtUpDue(latest.appliedIndex())) {
+                sink.signal();
+            }
+        }
+
+        private boolean isCaughtUpDue(long handled) {
+            return owesCaughtUp && handled >= Math.max(caughtUpFrom, index);
         }
 
         MapPosition position() {
@@ -319,6 +364,10 @@ public final class MapWatch {
         }
 
         private void overflow() {
+            if (buffer.skippedBytes() > 0) {
+                buffer.takeSkipped(); // losing previous values costs the listener less than a reload
+                return;
+            }
             if (buffer.isCompacted()) {
                 fallBehind();
                 return;
@@ -347,6 +396,7 @@ public final class MapWatch {
         private void catchUp() {
             behind = false;
             base = latest;
+            owesCaughtUp = true;
         }
 
         /**
@@ -383,6 +433,9 @@ public final class MapWatch {
             synchronized (MapWatch.this) {
                 index = Math.max(index, batch.upTo);
             }
+            if (batch.caughtUp) {
+                sink.caughtUp(batch.upTo);
+            }
         }
 
         private @Nullable Batch next() {
@@ -390,6 +443,7 @@ public final class MapWatch {
             boolean resets;
             long after;
             List<MapChange> removals = null;
+            PreviousValues skipped = null;
             synchronized (MapWatch.this) {
                 if (cancelled) {
                     return null;
@@ -397,6 +451,7 @@ public final class MapWatch {
                 if (behind) {
                     catchUp();
                 } else if (base == null && buffer.isCompacted()) {
+                    skipped = buffer.takeSkipped();
                     removals = buffer.takeAll();
                     catchUp();
                 }
@@ -410,27 +465,33 @@ public final class MapWatch {
             }
             // Outside the lock, because this reads the whole map.
             MapState content = state.map(map);
-            ArrayDeque<MapChange> changes = new ArrayDeque<>(
-                    removals == null || content == null
-                            ? state.changesAfter(map, after)
-                            : content.changesAfter(after, removals));
+            List<MapChange> merged = removals == null || content == null
+                    ? state.changesAfter(map, after)
+                    : content.changesAfter(after, removals);
+            ArrayDeque<MapChange> changes =
+                    (skipped == null ? new PreviousValues() : skipped).complete(merged, after == 0);
             if (resets) {
                 changes.removeIf(change -> change.value() == null);
             } else if (after > 0 && after < state.appliedIndex() && content == null) {
                 changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted in the meantime
             }
-            return new Batch(changes, clusterOf(state), state.appliedIndex(), resets);
+            return new Batch(changes, clusterOf(state), state.appliedIndex(), resets, false);
         }
 
         /** Takes the changes of one log entry only, so that the rest still counts against the limits. */
         private @Nullable Batch nextEntry() {
+            long handled = buffer.size() == 0 ? latest.appliedIndex() : buffer.firstIndex() - 1;
+            if (isCaughtUpDue(handled)) {
+                owesCaughtUp = false;
+                return new Batch(new ArrayDeque<>(0), cluster, handled, false, true);
+            }
             if (buffer.size() == 0) {
                 return null;
             }
             ArrayDeque<MapChange> changes = buffer.takeEntry();
             long entry = changes.element().index();
             index = Math.max(index, entry - 1);
-            return new Batch(changes, cluster, entry, false);
+            return new Batch(changes, cluster, entry, false, false);
         }
     }
 }
