@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
+import io.ngrid.api.MapEvent;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
@@ -190,7 +191,8 @@ final class MapExecution implements MapAction.Handler {
         MapState after = map.put(key, before, value);
         execution.markUsedBy(map);
         execution.store(map, after);
-        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), value.value()));
+        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), value.value())
+                .replacing(before == null ? null : before.value()));
         return after;
     }
 
@@ -217,14 +219,14 @@ final class MapExecution implements MapAction.Handler {
         Long version = remove.version();
         boolean holds = before != null && (version == null || before.version() == version);
         if (before != null && holds) {
-            remove(map, key, before);
+            remove(map, key, before, MapEvent.Kind.REMOVED);
         }
         return previous(holds, before);
     }
 
-    private void remove(MapState map, ByteKey key, StoredValue before) {
+    private void remove(MapState map, ByteKey key, StoredValue before, MapEvent.Kind cause) {
         execution.store(map, map.remove(key, before, index));
-        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), null));
+        execution.changed(new MapChange(map.settings().name(), index, key.bytes(), null, cause, before.value()));
     }
 
     private Result clear(MapState map) {
@@ -241,7 +243,7 @@ final class MapExecution implements MapAction.Handler {
             throw new IllegalStateException(
                     "map " + map.settings().name() + " does not contain the expiring key " + key);
         }
-        remove(map, key, before);
+        remove(map, key, before, MapEvent.Kind.EXPIRED);
         execution.transitions(map.created(), key.hashCode(), EXPIRED);
     }
 
