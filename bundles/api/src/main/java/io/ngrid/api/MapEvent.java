@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The change of one key of a map, for {@link MapListener#onChange}.
+ * The change of one key of a map, for {@link MapEventListener#onChange}.
  *
  * <p>A listener that resumes or lags receives one event for all the changes of a key that it has missed. The kind and the
  * previous value then refer to the map before those changes, and may be unknown.

@@ -12,6 +12,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * <p>Each listener runs on a dedicated thread whose context class loader is the listener's class loader. A listener may
  * block and may call NGrid.
  *
+ * <p>A {@link MapEventListener} also receives the kind of each change, and the previous value.
+ *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  * @since 1.1
@@ -46,35 +48,4 @@ public interface MapListener<K, V> {
      * @throws Exception to have the change redelivered
      */
     default void onClear(long index) throws Exception {}
-
-    /**
-     * Called for each change of a key. By default, it calls {@link #onPut} or {@link #onRemove}. A listener that needs
-     * neither can implement {@link MapEventListener}.
-     *
-     * @param event the change
-     * @throws Exception to have the change redelivered
-     * @since 1.9
-     */
-    default void onChange(MapEvent<K, V> event) throws Exception {
-        V value = event.value();
-        if (value == null) {
-            onRemove(event.key(), event.index());
-        } else {
-            onPut(event.key(), value, event.index());
-        }
-    }
-
-    /**
-     * Called when the listener has handled all changes up to an index, and receives the later ones individually.
-     *
-     * <p>The first call covers every write that was acknowledged before the listener was added. It comes even if there was
-     * nothing to deliver, but not before the node has reached a leader. The method is called again after each time that
-     * changes may have been merged: the listener has lagged, its node has installed a snapshot, or the node of an injected
-     * map has restarted.
-     *
-     * @param index the current {@link MapSubscription#index}
-     * @throws Exception to have the call repeated
-     * @since 1.9
-     */
-    default void onCaughtUp(long index) throws Exception {}
 }

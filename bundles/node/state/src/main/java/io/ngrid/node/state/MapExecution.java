@@ -1,8 +1,8 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.MapEvent;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
-import io.ngrid.api.MapEvent;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;

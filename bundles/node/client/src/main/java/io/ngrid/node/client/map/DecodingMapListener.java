@@ -2,6 +2,7 @@ package io.ngrid.node.client.map;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.MapEvent;
+import io.ngrid.api.MapEventListener;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
@@ -69,21 +70,12 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
         this.listener = listener;
         this.map = map;
         this.leaderRead = leaderRead;
-        this.needsPreviousValues = overrides(listener, "onChange", MapEvent.class);
-        this.needsCommitIndex = overrides(listener, "onCaughtUp", long.class);
+        this.needsPreviousValues = listener instanceof MapEventListener;
+        this.needsCommitIndex = listener instanceof MapEventListener;
         this.thread = new ListenerThread(threads, map, listener, this::deliver, this::unsubscribe);
         this.subscription = subscribe.apply(this);
         thread.signal();
         thread.start();
-    }
-
-    /** A listener must not spend its buffer or the leader's time on information that it ignores. */
-    private static boolean overrides(MapListener<?, ?> listener, String method, Class<?> parameter) {
-        try {
-            return listener.getClass().getMethod(method, parameter).getDeclaringClass() != MapListener.class;
-        } catch (NoSuchMethodException | LinkageError e) { // another of its methods may name a missing optional class
-            return true;
-        }
     }
 
     @Override
@@ -138,8 +130,9 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     @Override
     public void caughtUp(long index) throws InterruptedException {
-        repeatUntilHandled(() ->
-                thread.call(() -> listener.onCaughtUp(index), () -> "map=" + map + " onCaughtUp will be repeated"));
+        repeatUntilHandled(() -> thread.call(
+                () -> ((MapEventListener<?, ?>) listener).onCaughtUp(index),
+                () -> "map=" + map + " onCaughtUp will be repeated"));
     }
 
     private void repeatUntilHandled(BooleanSupplier attempt) throws InterruptedException {
@@ -187,7 +180,12 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     /** Names the listener's type arguments, which may be supertypes of the map's. */
     private static <A, B> ListenerThread.Call eventCall(
             MapListener<A, B> listener, MapChange change, A key, @Nullable B value, @Nullable B previous) {
-        return () -> listener.onChange(new Event<>(change.kind(), key, value, previous, change.index()));
+        if (listener instanceof MapEventListener<A, B> events) {
+            return () -> events.onChange(new Event<>(change.kind(), key, value, previous, change.index()));
+        }
+        return value == null
+                ? () -> listener.onRemove(key, change.index())
+                : () -> listener.onPut(key, value, change.index());
     }
 
     /** The change that replaces an undecodable value must still be delivered. */

@@ -14,6 +14,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.spi.held.EntryOwner;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,11 @@ class PrefixScanTest {
     private <K> ClusterMap<K, String> open(Codec<K> keys, boolean lags) {
         ClusterMap.Local lagging = grid.local(key -> null);
         ClusterMap.Local current = new ClusterMap.Local() {
+            @Override
+            public EntryOwner entryOwner() {
+                throw new UnsupportedOperationException();
+            }
+
             @Override
             public byte[] get(byte[] key) {
                 return lagging.get(key);
