@@ -71,6 +71,11 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-json</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-testlog</artifactId>
       <scope>test</scope>
     </dependency>
@@ -80,13 +85,6 @@
     <profile>
       <!-- Lints the examples that have no parent, so that the POMs that users copy need no linters. -->
       <id>ci</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.ngrid</groupId>
-          <artifactId>ngrid-json</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -4,6 +4,7 @@ import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeldEntry;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import java.lang.reflect.Method;
@@ -21,7 +22,8 @@ enum Api {
     TOPIC(DistributedTopic.class, Case::topic),
     MAP(DistributedMap.class, Case::map),
     LOCK(DistributedLock.class, Case::lock),
-    HELD_LOCK(HeldLock.class, Case::heldLock);
+    HELD_LOCK(HeldLock.class, Case::heldLock),
+    HELD_ENTRY(HeldEntry.class, Case::heldEntry);
 
     final Class<?> type;
     private final Function<Case, String> claims;

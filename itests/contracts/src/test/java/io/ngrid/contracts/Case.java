@@ -28,6 +28,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
     String heldLock() default "";
 
+    String heldEntry() default "";
+
     /** Whether the test closes its node. It then does not run on the shared leader, and the node is restarted afterwards. */
     boolean closesNode() default false;
 }

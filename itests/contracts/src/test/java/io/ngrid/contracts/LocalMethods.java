@@ -17,7 +17,7 @@ final class LocalMethods {
             Api.NODE.signatures("""
                     id() cluster() addListener(NGridListener) removeListener(NGridListener)
                     queue(String,Codec) queue(QueueSettings,Codec) topic(String,Codec) topic(TopicSettings,Codec)
-                    map(String,Codec,Codec) map(MapSettings,Codec,Codec) lock(String) lock(String,Duration)
+                    map(String,Codec,Codec) map(MapSettings,Codec,Codec) lock(String) lock(String,Duration) schedule(Schedule,AtomicPart)
                     singleton(String,ClusterSingleton) singleton(String,Duration,ClusterSingleton)
                     singleton(String,Duration,Duration,ClusterSingleton)"""),
             Api.QUEUE.signatures("""
@@ -33,6 +33,7 @@ final class LocalMethods {
             Api.TOPIC.signatures("publishing(Object,OfferOptions)"),
             Api.MAP.signatures("""
                     putting(Object,Object) putting(Object,Object,Expiry) removing(Object) expecting(Object,long)
+                    adding(Object,long) adding(Object,long,Expiry)
                     addListener(MapListener) addListener(MapListener,long) addListener(MapListener,MapPosition)"""));
 
     /** They always throw {@link UnsupportedOperationException}. */

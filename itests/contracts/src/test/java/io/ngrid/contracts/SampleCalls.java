@@ -19,12 +19,14 @@ import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.Schedule;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.api.Versioned;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -86,7 +88,7 @@ final class SampleCalls {
     /** {@code close} is omitted, because it would end the other calls. */
     private static Map<String, Sample> samples() {
         Map<String, Sample> all = new TreeMap<>();
-        for (Api api : EnumSet.complementOf(EnumSet.of(Api.HELD_LOCK))) {
+        for (Api api : EnumSet.complementOf(EnumSet.of(Api.HELD_LOCK, Api.HELD_ENTRY))) {
             api.methods().forEach(method -> all.put(api.signature(method), new Sample(api, method)));
         }
         all.remove("NGridNode.close()");
@@ -117,7 +119,7 @@ final class SampleCalls {
             case TOPIC -> subject.topic(name);
             case MAP -> subject.map(name, Codecs.string());
             case LOCK -> subject.node().lock(name, Contract.HOUR);
-            case HELD_LOCK -> throw new IllegalArgumentException("a held lock ends with its node");
+            case HELD_LOCK, HELD_ENTRY -> throw new IllegalArgumentException("a held lock or entry ends with its node");
         };
     }
 
@@ -162,7 +164,7 @@ final class SampleCalls {
         String method = parameter.getDeclaringExecutable().getName();
         return switch (parameter.getType().getSimpleName()) {
             case "String" -> method.equals("resumeTemporaryQueue") ? Names.ofTemporary(new UUID(1, 1)) : name;
-            case "Object" -> method.equals("equals") ? Map.of(OLD, OLD) : OLD;
+            case "Object" -> method.equals("equals") ? Map.of(OLD, OLD) : method.equals("addAndGet") ? "counter" : OLD;
             case "boolean" -> true;
             case "int" -> 1;
             case "long" -> 1L;
@@ -195,6 +197,8 @@ final class SampleCalls {
             case "MapPosition" -> MapPosition.START;
             case "OperationId" -> new OperationId(name, 1);
             case "Delivery" -> delivery;
+            case "Schedule" -> Schedule.of(name, "0 0 29 2 *", ZoneOffset.UTC);
+            case "AtomicPart" -> part;
             case "AtomicPart[]" -> new AtomicPart[] {part};
             default -> throw new IllegalArgumentException("add a sample argument for " + parameter + " of " + method);
         };

@@ -1,0 +1,156 @@
+package io.ngrid.node.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OccurrencesTest {
+    private static Occurrences of(String cron, String zone) {
+        return new Occurrences(CronFields.parse(cron), ZoneId.of(zone));
+    }
+
+    private static Stream<ZonedDateTime> after(Occurrences times, String day) {
+        long start = LocalDate.parse(day).atStartOfDay(times.zone()).toInstant().toEpochMilli() - 1;
+        return Stream.iterate(times.next(start), times::next)
+                .map(millis -> Instant.ofEpochMilli(millis).atZone(times.zone()));
+    }
+
+    /** 1 February 2027 is a Monday. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            * * 0         | 7 14 21
+            * * 7         | 7 14 21
+            * * sun       | 7 14 21
+            * * SUN-SUN   | 7 14 21
+            * * SAT-SUN   | 6 7 13
+            * * SUN-TUE   | 1 2 7 8
+            * * 5-7       | 5 6 7 12
+            * * 0-7       | 1 2 3 4 5 6 7 8
+            * * */2       | 2 4 6 7 9
+            * * MON-FRI/2 | 1 3 5 8
+            * * 1,WED-4   | 1 3 4 8
+            */10 * *      | 1 11 21 1 11 21 31
+            5/10 * *      | 5 15 25 5
+            1,10-14/2 * * | 1 10 12 14 1
+            08,09 * *     | 8 9 8
+            13 * FRI      | 5 12 13 19
+            */2 * FRI     | 5 19 5
+            31 * *        | 31 31
+            29 FEB *      | 29 29
+            * JUL WED     | 7 14 21 28 5
+            """)
+    void selectsDaysLikeUnix(String fields, String days) {
+        List<Integer> expected =
+                Stream.of(days.split(" ", -1)).map(Integer::valueOf).toList();
+
+        assertThat(after(of("0 0 " + fields, "UTC"), "2027-02-01")
+                        .limit(expected.size())
+                        .map(ZonedDateTime::getDayOfMonth))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "@daily",
+                "0 0 2 * * *",
+                "0 2 ? * 1",
+                "0 0 L * *",
+                "0 0 1W * *",
+                "0 0 * * 5#3",
+                "0 0 * * 8",
+                "60 * * * *",
+                "0 24 * * *",
+                "0 0 0 * *",
+                "0 0 30 2 *",
+                "*/0 * * * *",
+                "*/90 * * * *",
+                "0 22-2 * * *",
+                "0 0 * * FRI-MON",
+                "1-2-3 * * * *",
+                "1, * * * *",
+                "MON * * * *",
+                "0 0 * * JAN",
+                "0 0 * MON *",
+                "99999999999 * * * *",
+                "0 0 * * ALL",
+                "0 0 * * 1-LOW",
+                "0 0 * * NEW/2"
+            })
+    void refusesInvalidExpressions(String cron) {
+        assertThatThrownBy(() -> CronFields.parse(cron)).isInstanceOf(ConfigurationException.class);
+    }
+
+    @Test
+    void limitsTheLength() {
+        String longest = "0,".repeat(245) + "10 * * * *";
+        assertThat(CronFields.parse(longest).text()).hasSize(500);
+        assertThatThrownBy(() -> CronFields.parse("0" + longest)).hasMessageContaining("500");
+    }
+
+    /** These zones change at midnight, by half an hour, and by two hours. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Europe/Berlin",
+                "America/New_York",
+                "America/Santiago",
+                "America/Havana",
+                "Australia/Lord_Howe",
+                "Antarctica/Troll"
+            })
+    void dailyJobRunsOnceEachDayAndOthersKeepTheirInterval(String zone) {
+        List<LocalDate> year =
+                LocalDate.of(2022, 1, 1).datesUntil(LocalDate.of(2023, 1, 1)).toList();
+        for (int minute = 0; minute < 24 * 60; minute += 30) {
+            assertThat(after(of(minute % 60 + " " + minute / 60 + " * * *", zone), "2022-01-01")
+                            .limit(365)
+                            .map(ZonedDateTime::toLocalDate))
+                    .isEqualTo(year);
+        }
+        long[] seconds = after(of("*/30 * * * *", zone), "2022-01-01")
+                .limit(365 * 48)
+                .mapToLong(ZonedDateTime::toEpochSecond)
+                .toArray();
+        assertThat(IntStream.range(1, seconds.length)
+                        .mapToLong(i -> seconds[i] - seconds[i - 1])
+                        .distinct())
+                .containsExactly(1_800L);
+    }
+
+    @Test
+    void missingTimeRunsAtTheChangeAndRepeatedTimeRunsFirst() {
+        Occurrences nightly = of("30 2 * * *", "Europe/Berlin");
+
+        assertThat(after(nightly, "2022-03-27").findFirst().orElseThrow().toOffsetDateTime())
+                .hasToString("2022-03-27T03:00+02:00");
+        assertThat(after(nightly, "2022-10-30").findFirst().orElseThrow().toOffsetDateTime())
+                .hasToString("2022-10-30T02:30+02:00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"* * * * *", "*/7 1-3 * * SUN", "0 0 29 2 *"})
+    void findsTheLatestAfterAnyJump(String cron) {
+        Occurrences times = of(cron, "Europe/Berlin");
+        long first = times.next(1_700_000_000_000L);
+        for (long jump = 0; jump < Duration.ofDays(40_000).toMillis(); jump = 3 * jump + 1) {
+            long latest = times.latest(first, first + jump);
+            assertThat(latest).isLessThanOrEqualTo(first + jump).isEqualTo(times.next(latest - 1));
+            assertThat(times.next(latest)).isGreaterThan(first + jump);
+        }
+    }
+}
