@@ -3,9 +3,12 @@ package io.ngrid.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +42,20 @@ class MapScanTest extends Contract {
             assertThat(removal.get()).isTrue();
             assertThat(removal.get()).isFalse();
             assertThat(map.keySet()).containsExactly("kept");
+        }
+    }
+
+    @Case(node = "map(String,Codec,Codec)")
+    void bulkRemovalsCompareArraysByContent() {
+        DistributedMap<byte[], byte[]> binary = node.map(name + "-bytes", Codecs.bytes(), Codecs.bytes());
+        Map<byte[], byte[]> entries = Map.of(new byte[] {1}, new byte[] {2}, new byte[] {3}, new byte[] {4});
+        for (Function<Map<byte[], byte[]>, Collection<?>> view :
+                List.<Function<Map<byte[], byte[]>, Collection<?>>>of(Map::keySet, Map::values, Map::entrySet)) {
+            binary.putAll(entries);
+
+            assertThat(view.apply(binary).retainAll(view.apply(entries))).isFalse();
+            assertThat(view.apply(binary).removeAll(view.apply(entries))).isTrue();
+            assertThat(binary.size()).isZero();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.ngrid.node.client.map;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import java.util.Arrays;
@@ -63,6 +64,12 @@ final class MapEntryCodec<K, V> {
         byte[] bytes = Payloads.encode(values, Objects.requireNonNull(value, "value"), forLevel, "a value");
         Payloads.checkTogether(key, bytes);
         return bytes;
+    }
+
+    /** The encoding of any object as a value, for comparisons. */
+    @SuppressWarnings("unchecked") // encoding fails for an object that is not a V
+    ByteKey contentOf(Object value) {
+        return new ByteKey(encodeValue((V) value, new byte[0]));
     }
 
     K decodeKey(byte[] bytes) {

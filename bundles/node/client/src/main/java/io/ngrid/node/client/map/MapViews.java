@@ -1,10 +1,12 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.node.command.ByteKey;
 import java.util.AbstractCollection;
 import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +48,9 @@ final class MapViews {
             map.clear();
         }
 
+        /** The encoding of an element, as an object that compares by content. */
+        abstract Object contentOf(Object element);
+
         /** Removes the elements without scanning the map. */
         abstract boolean removeEach(Collection<?> elements);
 
@@ -53,13 +58,15 @@ final class MapViews {
         @Override
         public boolean removeAll(Collection<?> elements) {
             Objects.requireNonNull(elements, "elements");
-            return size() > elements.size() ? removeEach(elements) : removeIf(elements::contains);
+            return size() > elements.size()
+                    ? removeEach(elements)
+                    : removeIf(new ContentFilter(elements, this::contentOf));
         }
 
         @Override
         public boolean retainAll(Collection<?> elements) {
             Objects.requireNonNull(elements, "elements");
-            return removeIf(element -> !elements.contains(element));
+            return removeIf(new ContentFilter(elements, this::contentOf).negate());
         }
 
         /** Like {@link AbstractSet#equals}, but in one pass over the map instead of one request per element. */
@@ -118,6 +125,11 @@ final class MapViews {
         boolean removeEach(Collection<?> keys) {
             return map.removals().keys(keys);
         }
+
+        @Override
+        Object contentOf(Object key) {
+            return new ByteKey(map.payloads().encodeKey(key));
+        }
     }
 
     static final class Values<K, V> extends AbstractCollection<V> {
@@ -172,13 +184,13 @@ final class MapViews {
         @Override
         public boolean removeAll(Collection<?> values) {
             Objects.requireNonNull(values, "values");
-            return removeIf(values::contains);
+            return removeIf(new ContentFilter(values, map.payloads()::contentOf));
         }
 
         @Override
         public boolean retainAll(Collection<?> values) {
             Objects.requireNonNull(values, "values");
-            return removeIf(value -> !values.contains(value));
+            return removeIf(new ContentFilter(values, map.payloads()::contentOf).negate());
         }
 
         @Override
@@ -227,6 +239,14 @@ final class MapViews {
         @Override
         boolean removeEach(Collection<?> entries) {
             return map.removals().entries(entries);
+        }
+
+        @Override
+        Object contentOf(Object element) {
+            Map.Entry<?, ?> entry = (Map.Entry<?, ?>) element;
+            return List.of(
+                    new ByteKey(map.payloads().encodeKey(entry.getKey())),
+                    map.payloads().contentOf(entry.getValue()));
         }
     }
 
