@@ -1,5 +1,6 @@
 package io.ngrid.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +12,7 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.Schedule;
@@ -23,6 +25,7 @@ import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportFactory;
+import io.ngrid.spi.view.ScheduleView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.SetupProblem;
@@ -37,6 +40,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -171,6 +175,66 @@ class SchedulesTest {
             assertThat(at(hour)).isEqualTo(hour == 1 || hour == 40 ? List.of() : List.of(hour));
         }
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void clockThatWasBehindOffersNothingFromBeforeTheStart() {
+        start(1);
+        declare(HOURLY);
+
+        assertThat(at(-500)).isEmpty();
+        assertThat(at(0)).isEmpty();
+        assertThat(at(1)).containsExactly(1L);
+    }
+
+    @Test
+    void shortJumpAfterManyDowntimesOmitsOnlyWhatItOffered() {
+        start(1);
+        declare(HOURLY);
+        for (long hour = 10; hour <= 200; hour += 10) {
+            assertThat(at(hour)).containsExactly(hour);
+        }
+        assertThat(at(204)).containsExactly(204L);
+
+        assertThat(LongStream.rangeClosed(200, 205).mapToObj(this::at).flatMap(List::stream))
+                .containsExactly(201L, 202L, 203L, 205L);
+    }
+
+    @Test
+    void refusedOccurrenceSurvivesARestartEvenWithSkip() {
+        start(1);
+        Schedule skipping = new Schedule("job", "30 * * * *", ZoneOffset.UTC, Schedule.Missed.SKIP);
+        node.schedule(skipping, new AtomicPart.Offer("jobs", "e".getBytes(UTF_8), Duration.ZERO));
+        run();
+        now = START.plus(Duration.ofHours(1));
+        run();
+
+        cluster.start(1);
+        now = now.plus(Duration.ofMinutes(10));
+        declare(skipping);
+
+        assertThat(offered(jobs())).containsExactly(1L);
+    }
+
+    @Test
+    @Tag("slow")
+    void definitionOfARemovedNodeEnds() {
+        start(3);
+        node = (RunningNode) cluster.node(1);
+        declare(HOURLY);
+        node = (RunningNode) cluster.node(3);
+        await().until(() -> !node.schedules().list().isEmpty());
+        declare(Schedule.of("job", "0 0 1 6 *", ZoneOffset.UTC));
+        await().until(() -> !problems().isEmpty());
+
+        cluster.stop(1);
+        cluster.node(2).catchUp();
+        node.catchUp();
+        node.remove(new NodeId("node-1"));
+
+        await().untilAsserted(() -> assertThat(node.schedules().list())
+                .extracting(ScheduleView::cron)
+                .containsExactly("0 0 1 6 *"));
     }
 
     @Test

@@ -29,13 +29,23 @@ record OfferedTimes(List<Range> ranges) {
                 .orElse(null);
     }
 
-    /** Adds a time that no range contains. Beyond the maximum, the two closest ranges are joined, so the gap of a large jump remains. */
-    OfferedTimes with(long millis) {
+    /**
+     * Adds an occurrence that no range contains. Beyond the maximum, the two closest other ranges are joined. So the gaps
+     * of a recent or a large jump of the clock remain.
+     */
+    OfferedTimes with(long millis, Occurrences times) {
         List<Range> all = new ArrayList<>(ranges);
-        all.add(new Range(millis, millis));
+        Range before = ranges.stream()
+                .filter(range -> range.last() < millis)
+                .reduce((earlier, later) -> later)
+                .filter(range -> times.next(range.last()) == millis)
+                .orElse(null);
+        all.remove(before);
+        all.add(new Range(before == null ? millis : before.first(), millis));
         all.sort(Comparator.comparingLong(Range::first));
         if (all.size() > MAX_RANGES) {
             int closest = IntStream.range(1, all.size())
+                    .filter(i -> all.get(i - 1).last() != millis && all.get(i).last() != millis)
                     .boxed()
                     .min(Comparator.comparingLong(
                             i -> all.get(i).first() - all.get(i - 1).last()))

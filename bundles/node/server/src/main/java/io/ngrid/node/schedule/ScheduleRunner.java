@@ -82,7 +82,8 @@ final class ScheduleRunner {
         if (step.due() != ScheduleState.NEVER && step.due() == refused && Math.abs(now - refusedAt) < RETRY_MILLIS) {
             return;
         }
-        if (!step.state().equals(state)) {
+        boolean doubtful = step.state().cursor() < state.cursor() && clock.isDisputed();
+        if (!step.state().equals(state) && !doubtful) {
             commit(stored, step, now);
         }
         if (!state.paused()) {
@@ -111,6 +112,10 @@ final class ScheduleRunner {
         } catch (RuntimeException e) {
             refused = step.due();
             refusedAt = now;
+            ScheduleState marked = stored.state().refusing(refused);
+            if (!marked.equals(stored.state())) {
+                var unused = store.commit(stored, new ScheduleState.Step(marked, ScheduleState.NEVER));
+            }
             throw e;
         }
         Instant before = Instant.ofEpochMilli(stored.state().cursor());

@@ -18,15 +18,13 @@ import java.util.UUID;
  * @param cluster the cluster that wrote it; another one indicates an offline restore or a forced recovery
  * @param definition the definition in effect, which every node uses
  * @param declared the digest that each node declared last; empty if the schedule is deleted
- * @param cursor all occurrences up to this time are either offered or omitted
  */
 public record ScheduleState(
         String cluster,
         Definition definition,
         Map<String, UUID> declared,
         boolean paused,
-        long cursor,
-        OfferedTimes offered,
+        Position position,
         long lastDue,
         long lastRun) {
     /** Stands for no time. */
@@ -45,14 +43,14 @@ public record ScheduleState(
 
     /** A schedule that no node has declared yet. */
     public static ScheduleState create(String cluster, Definition definition) {
-        return new ScheduleState(cluster, definition, Map.of(), false, NEVER, OfferedTimes.NONE, NEVER, NEVER);
+        return new ScheduleState(cluster, definition, Map.of(), false, Position.START, NEVER, NEVER);
     }
 
     /** The old cluster may have offered any occurrence since the backup, so a restored schedule counts as deleted until it is declared. */
     public ScheduleState inCluster(String current) {
         return current.equals(cluster)
                 ? this
-                : new ScheduleState(current, definition, Map.of(), paused, cursor, offered, lastDue, lastRun);
+                : new ScheduleState(current, definition, Map.of(), paused, position, lastDue, lastRun);
     }
 
     /**
@@ -66,13 +64,19 @@ public record ScheduleState(
         boolean starts = isDeleted()
                 || (!own.digest.equals(definition.digest) && (edited || !all.containsValue(definition.digest)));
         return new ScheduleState(
-                cluster, starts ? own : definition, all, paused, starts ? now : cursor, offered, lastDue, lastRun);
+                cluster,
+                starts ? own : definition,
+                all,
+                paused,
+                starts ? position.movedTo(now) : position,
+                lastDue,
+                lastRun);
     }
 
     public ScheduleState withoutNodes(Set<String> nodes) {
         Map<String, UUID> rest = new TreeMap<>(declared);
         rest.keySet().removeAll(nodes);
-        return new ScheduleState(cluster, definition, rest, paused, cursor, offered, lastDue, lastRun);
+        return new ScheduleState(cluster, definition, rest, paused, position, lastDue, lastRun);
     }
 
     boolean isDeleted() {
@@ -82,56 +86,76 @@ public record ScheduleState(
     public ScheduleState withPaused(boolean pause, long now) {
         return pause == paused
                 ? this
-                : new ScheduleState(cluster, definition, declared, pause, now, offered, lastDue, lastRun);
+                : new ScheduleState(cluster, definition, declared, pause, position.movedTo(now), lastDue, lastRun);
     }
 
     /** Records an additional run, which affects no occurrence. */
     ScheduleState runAt(long now) {
-        return new ScheduleState(cluster, definition, declared, paused, cursor, offered, now, now);
+        return new ScheduleState(cluster, definition, declared, paused, position, now, now);
     }
 
     /**
      * Decides what to do now.
      *
-     * @param refused the occurrence that the target last refused. It was not missed, however late it is
+     * @param refused an occurrence whose refusal a full disk may have kept out of this state
      */
     public Step step(long now, long refused) {
         if (paused) {
             return new Step(this, NEVER);
         }
-        if (cursor - now > TOLERANCE_MILLIS) { // a clock was set back
+        if (cursor() - now > TOLERANCE_MILLIS) { // a clock was set back
             return new Step(movedTo(now), NEVER);
         }
-        long first = definition.occurrences.next(cursor);
+        long first = definition.occurrences.next(cursor());
         if (first > now) {
             return new Step(this, NEVER);
         }
         long due = definition.occurrences.latest(first, now);
-        boolean skipped = definition.missed == Schedule.Missed.SKIP && now - due > TOLERANCE_MILLIS && due != refused;
-        return skipped || offered.containing(due) != null
+        boolean missed = now - due > TOLERANCE_MILLIS && due != refused && due != position.refused();
+        boolean skipped = missed
+                && (definition.missed == Schedule.Missed.SKIP
+                        || position.wasLastBeforeRewind(due, definition.occurrences));
+        return skipped || position.offered().containing(due) != null
                 ? new Step(movedTo(due), NEVER)
                 : new Step(
-                        new ScheduleState(cluster, definition, declared, false, due, offered.with(due), due, now), due);
+                        new ScheduleState(
+                                cluster,
+                                definition,
+                                declared,
+                                false,
+                                position.offering(due, definition.occurrences),
+                                due,
+                                now),
+                        due);
     }
 
     private ScheduleState movedTo(long millis) {
-        return new ScheduleState(cluster, definition, declared, paused, millis, offered, lastDue, lastRun);
+        return new ScheduleState(cluster, definition, declared, paused, position.movedTo(millis), lastDue, lastRun);
+    }
+
+    /** Records that an occurrence was refused, and is therefore not missed, however late it is. */
+    ScheduleState refusing(long due) {
+        return new ScheduleState(cluster, definition, declared, paused, position.refusing(due), lastDue, lastRun);
+    }
+
+    public long cursor() {
+        return position.cursor();
     }
 
     /** The first occurrence after a time that has not been offered. */
     long nextAfter(long millis) {
         long next = definition.occurrences.next(millis);
-        OfferedTimes.Range range = offered.containing(next);
+        OfferedTimes.Range range = position.offered().containing(next);
         return range == null ? next : nextAfter(range.last());
     }
 
     /** Whether the coming occurrence is omitted, because it was offered before a clock was set back. */
     boolean omitsNext(long now) {
-        return !paused && offered.containing(definition.occurrences.next(now + TOLERANCE_MILLIS)) != null;
+        return !paused && position.offered().containing(definition.occurrences.next(now + TOLERANCE_MILLIS)) != null;
     }
 
     public ScheduleView view(long now) {
-        long next = paused ? NEVER : nextAfter(cursor);
+        long next = paused ? NEVER : nextAfter(cursor());
         return new ScheduleView(
                 definition.name,
                 definition.occurrences.fields().text(),
@@ -157,8 +181,7 @@ public record ScheduleState(
                 out.uuid(digest);
             });
             out.bool(paused);
-            out.varint(cursor);
-            offered.write(out);
+            position.write(out);
             out.varint(lastDue);
             out.varint(lastRun);
         });
@@ -174,7 +197,6 @@ public record ScheduleState(
         for (long left = in.varint(); left > 0; left--) {
             declared.put(in.string(), in.uuid());
         }
-        return new ScheduleState(
-                cluster, definition, declared, in.bool(), in.varint(), OfferedTimes.read(in), in.varint(), in.varint());
+        return new ScheduleState(cluster, definition, declared, in.bool(), Position.read(in), in.varint(), in.varint());
     }
 }

@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.AtomicSteps;
@@ -20,6 +21,7 @@ import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.view.Schedules;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,8 +29,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the states of schedules from this node's replica, and replaces them by compare-and-set. Thread-safe. */
@@ -115,7 +119,20 @@ public final class ScheduleStore {
             }
             decoded.put(name, known);
         }
-        return known.state().inCluster(cluster());
+        return known.state().inCluster(cluster()).withoutNodes(removedNodes());
+    }
+
+    /** A removed node can no longer withdraw its declarations. A new node may have taken its ID. */
+    private Set<String> removedNodes() {
+        Configuration applied = replica().configuration();
+        return applied == null
+                ? Set.of()
+                : applied.finallyRemoved().stream()
+                        .map(Member::node)
+                        .filter(node -> applied.voter(node) == null)
+                        .map(NodeId::value)
+                        .filter(node -> !node.equals(client.node()))
+                        .collect(Collectors.toSet());
     }
 
     /** Precedes the first declaration of a schedule. */

@@ -42,4 +42,17 @@ class MedianClockTest {
 
         assertThat(clock.agreedMillis(3)).hasValue(11_000);
     }
+
+    @Test
+    void lastAgreedTimeDecidesBetweenTwoClocks() {
+        clock.received(new NodeId("c"), 0);
+        for (; seconds < 30; seconds++) {
+            clock.received(new NodeId("b"), -YEAR);
+            var unused = clock.agreedMillis(3);
+        }
+
+        assertThat(clock.agreedMillis(3)).hasValue(30_000);
+        assertThat(clock.outliers()).containsOnlyKeys(new NodeId("b"));
+        assertThat(clock.isDisputed()).isTrue();
+    }
 }
