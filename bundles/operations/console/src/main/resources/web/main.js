@@ -19,6 +19,7 @@ import { nodesView } from "./views/nodes.js";
 import { overviewView } from "./views/overview.js";
 import { queueView } from "./views/queue.js";
 import { queuesView } from "./views/queues.js";
+import { schedulesView } from "./views/schedules.js";
 import { topicView } from "./views/topic.js";
 import { topicsView } from "./views/topics.js";
 
@@ -34,6 +35,7 @@ const LISTS = {
   topics: topicsView,
   maps: mapsView,
   locks: locksView,
+  schedules: schedulesView,
   connections: connectionsView,
   events: eventsView,
 };

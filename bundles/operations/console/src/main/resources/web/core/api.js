@@ -108,8 +108,8 @@ export const logIn = (user, password) =>
 export const endSession = () => request("logout", MONITORING_TIMEOUT_MILLIS, new URLSearchParams());
 
 /**
- * Lists all queues, topics, maps or locks, so that filtering and sorting need no request and work while the node is gone.
- * @param {"queues" | "topics" | "maps" | "locks"} route
+ * Lists all queues, topics, maps, locks or schedules, so that filtering and sorting need no request and work while the node is gone.
+ * @param {"queues" | "topics" | "maps" | "locks" | "schedules"} route
  * @param {Query} [query]
  * @returns {Promise<any[]>}
  */

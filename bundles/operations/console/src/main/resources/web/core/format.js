@@ -65,6 +65,21 @@ export function date(millis) {
   return padded(at.getFullYear(), at.getMonth() + 1, at.getDate()).join("-");
 }
 
+/**
+ * A date and time with its offset from UTC. It is in UTC if the browser lacks the zone.
+ * @param {number} millis since the epoch
+ * @param {string} timeZone
+ * @returns {string}
+ */
+export function zonedTime(millis, timeZone) {
+  try {
+    // Swedish dates have the form of ISO 8601.
+    return new Date(millis).toLocaleString("sv", { timeZone, timeZoneName: "longOffset" }).replace("GMT", "UTC");
+  } catch {
+    return new Date(millis).toISOString();
+  }
+}
+
 /** @param {string} text */
 export const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -26,8 +26,13 @@
  */
 
 /**
+ * @typedef {{name: string, cron: string, zone: string, target: string, missed: string, paused: boolean,
+ *   lastDueMillis: number, lastRunMillis: number, nextMillis: number, overdue: boolean, nodes: string[]}} Schedule
+ */
+
+/**
  * @typedef {{severity: "CRITICAL" | "WARNING", code: string, subject: "CLUSTER" | "NODE" | "QUEUE" | "MAP"
- *   | "TOPIC", name: string, summary: string, advice: string, sequence: number}} Finding
+ *   | "TOPIC" | "SCHEDULE", name: string, summary: string, advice: string, sequence: number}} Finding
  */
 
 /**

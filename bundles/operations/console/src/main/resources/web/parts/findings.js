@@ -95,6 +95,7 @@ function destination({ code, subject, name }) {
   if (code === "gateway") return { text: "View connections", href: link("connections") };
   if (subject === "QUEUE") return { text: "View queue", href: link("queues", name, { state: STATES[code] }) };
   if (subject === "TOPIC") return { text: "View topic", href: link("topics", name) };
+  if (subject === "SCHEDULE") return { text: "View schedules", href: link("schedules") };
   if (code === "more") return { text: "View queues", href: link("queues") };
   if (subject === "MAP" || code === "maps-memory") return { text: "View maps", href: link("maps", name) };
   return { text: "View nodes", href: link("nodes") };

@@ -18,6 +18,7 @@ export const SECTIONS = {
   topics: "Topics",
   maps: "Maps",
   locks: "Locks",
+  schedules: "Schedules",
   connections: "Connections",
   events: "Events",
 };

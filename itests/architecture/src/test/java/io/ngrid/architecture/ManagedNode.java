@@ -14,6 +14,8 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.Schedule;
+import io.ngrid.api.ScheduleRegistration;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridBackups;
@@ -23,6 +25,7 @@ import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.Ports;
@@ -32,6 +35,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -151,7 +155,7 @@ final class ManagedNode implements AutoCloseable {
                 .filter(queue -> !queue.name().endsWith(".dlq"))
                 .forEach(queue -> node.deleteQueue(queue.name(), true));
         node.topics().forEach(topic -> node.deleteTopic(topic.name(), true));
-        node.maps().forEach(map -> node.deleteMap(map.name(), true));
+        maps().forEach(map -> node.deleteMap(map.name(), true));
         node.createQueue(QueueSettings.of("q", "string"));
         node.createQueue(QueueSettings.of("paused", "string").with(DeliverySettings.UNSET.withPolicy("*")));
         node.createTopic(TopicSettings.of("t", "string"));
@@ -168,6 +172,8 @@ final class ManagedNode implements AutoCloseable {
         sequences.add(queue.offer("delayed", OfferOptions.NONE.withDelay(DAY)).sequence());
         node.queue("paused", Codecs.string()).admin().pause();
         node.map("m", Codecs.string(), Codecs.string()).put("k", "old");
+        resetSchedule("job", false);
+        resetSchedule("paused", true);
         if (gateway.connections().isEmpty()) {
             connection = gateway.connect("client", FakeGateway.consumer("q"));
         }
@@ -179,6 +185,32 @@ final class ManagedNode implements AutoCloseable {
                     directory.resolve(UUID.randomUUID().toString()));
         }
         return state();
+    }
+
+    /** The registration is closed, so that the schedule neither runs nor returns after a deletion. */
+    private void resetSchedule(String name, boolean paused) {
+        if (!hasSchedule(name)) {
+            ScheduleRegistration registration = node.schedule(
+                    Schedule.of(name, "0 0 1 1 *", ZoneId.of("UTC")),
+                    node.queue("q", Codecs.string()).offering("job"));
+            await().until(() -> hasSchedule(name));
+            registration.close();
+        }
+        schedules().setPaused(name, paused);
+    }
+
+    private boolean hasSchedule(String name) {
+        return schedules().list().stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    private Schedules schedules() {
+        return ((Schedules.Host) view).schedules();
+    }
+
+    private List<MapSettings> maps() {
+        return node.maps().stream()
+                .filter(map -> !map.name().equals(Schedules.MAP))
+                .toList();
     }
 
     private HeldLock acquire(String name) {
@@ -207,10 +239,11 @@ final class ManagedNode implements AutoCloseable {
         }
         node.topics().forEach(topic -> objects.put("topic " + topic.name(), Map.of(Effect.SETTINGS, topic)));
         view.status().temporaryQueues().forEach(each -> objects.put(each.queue().name(), Map.of()));
-        for (MapSettings settings : node.maps()) {
+        for (MapSettings settings : maps()) {
             Map<String, String> content = new TreeMap<>(node.map(settings, Codecs.string(), Codecs.string()));
             objects.put("map " + settings.name(), Map.of(Effect.SETTINGS, settings, Effect.CONTENT, content));
         }
+        schedules().list().forEach(each -> objects.put("schedule " + each.name(), Map.of(Effect.PAUSE, each.paused())));
         List<String> locks = view.locks().stream()
                 .map(lock -> lock.name() + " " + lock.token() + " " + lock.broken())
                 .toList();

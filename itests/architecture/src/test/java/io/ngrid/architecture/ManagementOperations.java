@@ -171,6 +171,19 @@ final class ManagementOperations {
             row(CONTENT, "map-remove m k", "Map.removeText k", "POST map/remove map=m key=k"),
             row(PAUSE, "queue-pause q", "Queue.pause", "POST queue/pause queue=q"),
             row(PAUSE, "queue-resume paused", "Queue(paused).resume", "POST queue/resume queue=paused"),
+            reads("schedule-list", "Cluster.showSchedules", "GET schedules"),
+            row(PAUSE, "schedule-pause job", "Cluster.pauseSchedule job", "POST schedule/pause schedule=job"),
+            row(
+                    PAUSE,
+                    "schedule-resume paused",
+                    "Cluster.resumeSchedule paused",
+                    "POST schedule/resume schedule=paused"),
+            row(CONTENT, "schedule-run job", "Cluster.runSchedule job", "POST schedule/run schedule=job"),
+            row(
+                    DELETION,
+                    "schedule-delete --force job",
+                    "Cluster.deleteSchedule job",
+                    "POST schedule/delete schedule=job"),
             row(FILE, "backup DIR/new", "Node.backup DIR/new"),
             // The saved queue and map have a TTL, which the existing ones lack.
             row(CONTENT, "restore --append DIR/backup", "Node.restore DIR/backup append"),

@@ -17,6 +17,10 @@ public final class OlderNodes {
     private OlderNodes() {}
 
     public static NGridNode start(NGridConfig config, int level) {
+        return start(config, level, InstantSource.system());
+    }
+
+    public static NGridNode start(NGridConfig config, int level, InstantSource wallClock) {
         NqueueStorageFactory storage = new NqueueStorageFactory();
         RunningNode node = new RunningNode(
                 config,
@@ -29,7 +33,7 @@ public final class OlderNodes {
                         new ThreadLanes(config.nodeId()),
                         new Random(),
                         level,
-                        InstantSource.system()));
+                        wallClock));
         node.start();
         return node;
     }

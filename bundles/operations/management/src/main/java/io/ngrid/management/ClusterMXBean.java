@@ -58,6 +58,12 @@ public interface ClusterMXBean {
     @Description("Held locks and running singletons as structured data.")
     List<LockInfo> getLockData();
 
+    @Description("One line per schedule, with its next and last run.")
+    List<String> getSchedules();
+
+    @Description("Schedules as structured data.")
+    List<ScheduleInfo> getScheduleData();
+
     @Description("The last 100 administrative changes, elections and membership changes, newest first.")
     List<String> getEvents();
 
@@ -128,4 +134,19 @@ public interface ClusterMXBean {
     String applyPolicies(
             @Description("Name of a queue, with * for any text.") String queues,
             @Description("The confirmation that showPolicyChanges shows for these queues.") String confirmation);
+
+    @Description(value = "Shows the schedules with their next and last runs.", reads = true)
+    String showSchedules();
+
+    @Description("Omits the occurrences of a schedule on all nodes until it is resumed.")
+    String pauseSchedule(@Description("Name of the schedule.") String name);
+
+    @Description("Continues a paused schedule with its next occurrence.")
+    String resumeSchedule(@Description("Name of the schedule.") String name);
+
+    @Description("Offers the element of a schedule now, in addition to its occurrences.")
+    String runSchedule(@Description("Name of the schedule.") String name);
+
+    @Description("WARNING: can end a recurring job. Deletes a schedule; a node that still runs it declares it again.")
+    String deleteSchedule(@Description("Name of the schedule.") String name);
 }

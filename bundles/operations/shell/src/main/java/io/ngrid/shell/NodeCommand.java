@@ -10,6 +10,7 @@ import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.ScheduleOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.settings.Escapes;
@@ -118,6 +119,10 @@ abstract class NodeCommand implements Action {
 
     final SearchOperations searches() {
         return management().searches(CurrentUser.actor());
+    }
+
+    final ScheduleOperations schedules() {
+        return management().schedules(CurrentUser.actor());
     }
 
     final MapOperations maps() {

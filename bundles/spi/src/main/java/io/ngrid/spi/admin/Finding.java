@@ -9,7 +9,7 @@ import java.util.Set;
  * A condition that needs an operator's attention.
  *
  * @param code a stable name for the condition, such as {@code no-consumer}
- * @param name the node, queue, map or topic; empty for the cluster
+ * @param name the node, queue, map, topic or schedule; empty for the cluster
  * @param summary what is wrong, in one sentence
  * @param advice what to do
  * @param sequence the element of the queue that causes the condition; -1 if there is none
@@ -62,6 +62,7 @@ public record Finding(
         NODE,
         QUEUE,
         MAP,
-        TOPIC
+        TOPIC,
+        SCHEDULE
     }
 }

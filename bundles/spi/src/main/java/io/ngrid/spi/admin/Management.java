@@ -44,4 +44,11 @@ public interface Management {
      * @since 1.5
      */
     SearchOperations searches(Actor actor);
+
+    /**
+     * Operations on schedules.
+     *
+     * @since 1.9
+     */
+    ScheduleOperations schedules(Actor actor);
 }

@@ -6,6 +6,7 @@ import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.ScheduleView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -87,4 +88,11 @@ public interface Monitoring {
 
     /** The held locks by name, including those of singletons. */
     List<LockView> locks();
+
+    /**
+     * The schedules in this node's replica, by name.
+     *
+     * @since 1.9
+     */
+    List<ScheduleView> schedules();
 }

@@ -1,6 +1,6 @@
 package io.ngrid.spi.admin;
 
-/** The queue, map, element, lock or connection does not exist. Nothing was changed. */
+/** The queue, map, element, lock, schedule or connection does not exist. Nothing was changed. */
 public final class NotFoundException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -147,6 +147,12 @@ public final class Operations {
                     as("lock-floor"),
                     as("Cluster.raiseTokens"),
                     none("it is a step of a restore, which HTTP does not offer")),
+            // Schedules
+            new Operation(VIEWER, as("schedule-list"), as("Cluster.showSchedules"), as("GET schedules")),
+            new Operation(MANAGER, as("schedule-pause"), as("Cluster.pauseSchedule"), as("POST schedule/pause")),
+            new Operation(MANAGER, as("schedule-resume"), as("Cluster.resumeSchedule"), as("POST schedule/resume")),
+            new Operation(MANAGER, as("schedule-run"), as("Cluster.runSchedule"), as("POST schedule/run")),
+            new Operation(ADMIN, as("schedule-delete"), as("Cluster.deleteSchedule"), as("POST schedule/delete")),
             // Remote clients
             new Operation(VIEWER, as("gateway-info"), ATTRIBUTES, as("GET gateways")),
             new Operation(

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -402,13 +403,34 @@ abstract class ConsolePageCases {
     }
 
     @Test
+    void aManagerPausesRunsAndResumesASchedule() throws IOException {
+        String queue = createQueue("page-scheduled");
+        cluster.leader()
+                .edit(
+                        "io.ngrid.schedule-yearly.cfg",
+                        Map.of("name", "yearly", "cron", "30 2 1 1 *", "zone", "Europe/Berlin", "queue", queue));
+        open("manager", "/schedules");
+        page.shows("td[data-label='Next run']", "-01-01 02:30:00 UTC+01:00");
+        page.click("Pause yearly");
+        page.click("Pause");
+        page.shows("td[data-label=Schedule]", "paused");
+        page.click("Run now yearly");
+        page.click("Run now");
+        page.shows("td[data-label='Last run']", "UTC+");
+        page.click("Resume yearly");
+        page.shows("td[data-label='Next run']", "-01-01 02:30:00");
+        page.lists("td.actions button", "Pause", "Run now");
+        assertThat(ready(queue)).containsExactly("yearly");
+    }
+
+    @Test
     void everyViewFitsANarrowScreen() {
         String queue = createQueue("page-narrow-" + "x".repeat(40), "y".repeat(500));
         Dimension size = page.browser().manage().window().getSize();
         open("admin", "/");
         page.browser().manage().window().setSize(new Dimension(390, 800));
         try {
-            for (String view : List.of("Nodes", "Queues", "Topics", "Maps", "Connections", "Events")) {
+            for (String view : List.of("Nodes", "Queues", "Topics", "Maps", "Schedules", "Connections", "Events")) {
                 page.click(view);
                 page.lists("h1", view);
                 assertFits();

@@ -34,7 +34,7 @@ class RolesIT {
     private static final String COMMAND_ACL = "org.apache.karaf.command.acl.ngrid";
     private static final List<String> USERS = List.of("nobody", "viewer", "manager", "admin");
 
-    /** The lowest role for each command. The access list of release 1.5.0 lacks the last three. */
+    /** The lowest role for each command. The access list of release 1.5.0 lacks the last six. */
     private static final Map<String, String> COMMANDS = Map.of(
             "queue-list",
             "viewer",
@@ -46,6 +46,12 @@ class RolesIT {
             "viewer",
             "map-clear --force none",
             "manager",
+            "schedule-list",
+            "viewer",
+            "schedule-run none",
+            "manager",
+            "schedule-delete --force none",
+            "admin",
             "policy-apply --force none",
             "admin");
 
@@ -150,6 +156,7 @@ class RolesIT {
     private void checkMBeans(String roleOfNewReads) throws Exception {
         assertLowestRole("showOverview", "viewer", user -> mayCall(user, ClusterMXBean::showOverview));
         assertLowestRole("showPolicies", roleOfNewReads, user -> mayCall(user, ClusterMXBean::showPolicies));
+        assertLowestRole("showSchedules", roleOfNewReads, user -> mayCall(user, ClusterMXBean::showSchedules));
         assertLowestRole("createQueue", "manager", user -> mayCall(user, cluster -> cluster.createQueue("new", "")));
         assertLowestRole(
                 "applyPolicies", "admin", user -> mayCall(user, cluster -> cluster.applyPolicies("none", "00000000")));

@@ -28,6 +28,7 @@ public final class Api {
                     SearchRoutes.ALL,
                     TopicRoutes.ALL,
                     MapRoutes.ALL,
+                    ScheduleRoutes.ALL,
                     ConnectionRoutes.ALL,
                     PolicyRoutes.ALL,
                     ClusterRoutes.ALL)

@@ -8,6 +8,7 @@ import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.ScheduleOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.view.Actor;
@@ -38,6 +39,10 @@ record Call(Management management, Actor actor, Parameters parameters) {
 
     PolicyOperations policies() {
         return management.policies(actor);
+    }
+
+    ScheduleOperations schedules() {
+        return management.schedules(actor);
     }
 
     MapOperations maps() {

@@ -9,6 +9,7 @@ import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
 import io.ngrid.management.PolicyPreviewInfo;
 import io.ngrid.management.QueueInfo;
+import io.ngrid.management.ScheduleInfo;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.Finding;
@@ -18,6 +19,7 @@ import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.PolicyOperations.Change;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.ScheduleOperations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -138,6 +140,16 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     }
 
     @Override
+    public List<String> getSchedules() {
+        return monitoring.schedules().stream().map(Lines::of).toList();
+    }
+
+    @Override
+    public List<ScheduleInfo> getScheduleData() {
+        return monitoring.schedules().stream().map(OpenData::of).toList();
+    }
+
+    @Override
     public List<String> getEvents() {
         return monitoring.events(RECENT_EVENTS).stream().map(Lines::of).toList();
     }
@@ -233,6 +245,36 @@ final class ClusterBean extends DescribedMBean implements ClusterMXBean {
     @Override
     public String applyPolicies(String queues, String confirmation) {
         return operation(() -> policies().applyConfirmed(queues, confirmation).summary());
+    }
+
+    @Override
+    public String showSchedules() {
+        return operation(
+                () -> Dialog.of(schedules().list().stream().map(Lines::of).toList()));
+    }
+
+    @Override
+    public String pauseSchedule(String name) {
+        return operation(() -> schedules().pause(name).text());
+    }
+
+    @Override
+    public String resumeSchedule(String name) {
+        return operation(() -> schedules().resume(name).text());
+    }
+
+    @Override
+    public String runSchedule(String name) {
+        return operation(() -> schedules().run(name));
+    }
+
+    @Override
+    public String deleteSchedule(String name) {
+        return operation(() -> schedules().delete(name).text());
+    }
+
+    private ScheduleOperations schedules() {
+        return management.schedules(Caller.actor());
     }
 
     private PolicyOperations policies() {

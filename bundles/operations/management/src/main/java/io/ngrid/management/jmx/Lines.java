@@ -15,12 +15,14 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.ScheduleFormat;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.LockView;
+import io.ngrid.spi.view.ScheduleView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -150,6 +152,16 @@ final class Lines {
                 + duration(lock.remainingMillis()) + " of " + duration(lock.leaseMillis()) + " left"
                 + (lock.broken() ? "; broken" : "")
                 + (lock.owner().isEmpty() ? "" : "; " + lock.owner()));
+    }
+
+    static String of(ScheduleView schedule) {
+        StringJoiner line = new StringJoiner("; ", OpenData.plain(schedule.name()) + ": ", "");
+        line.add(ScheduleFormat.state(schedule));
+        addText(line, "next ", ScheduleFormat.time(schedule, schedule.nextMillis()));
+        addText(line, "last ", ScheduleFormat.time(schedule, schedule.lastRunMillis()));
+        line.add(schedule.cron() + " in " + schedule.zone());
+        line.add("to " + schedule.target());
+        return Printable.of(line);
     }
 
     static String of(ClusterEvent event) {

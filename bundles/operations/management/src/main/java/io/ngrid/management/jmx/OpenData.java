@@ -13,6 +13,7 @@ import io.ngrid.management.LockInfo;
 import io.ngrid.management.NodeInfo;
 import io.ngrid.management.PolicyChangeInfo;
 import io.ngrid.management.QueueInfo;
+import io.ngrid.management.ScheduleInfo;
 import io.ngrid.management.SearchInfo;
 import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionSummary;
@@ -23,12 +24,14 @@ import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
+import io.ngrid.spi.admin.ScheduleFormat;
 import io.ngrid.spi.admin.SearchFormat;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.LockView;
+import io.ngrid.spi.view.ScheduleView;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,6 +142,20 @@ final class OpenData {
                 link.credit(),
                 link.unsettled(),
                 plain(link.blocked()));
+    }
+
+    static ScheduleInfo of(ScheduleView schedule) {
+        return new ScheduleInfo(
+                plain(schedule.name()),
+                ScheduleFormat.state(schedule),
+                schedule.cron(),
+                schedule.zone(),
+                plain(schedule.target()),
+                schedule.missed(),
+                ScheduleFormat.time(schedule, schedule.lastDueMillis()),
+                ScheduleFormat.time(schedule, schedule.lastRunMillis()),
+                ScheduleFormat.time(schedule, schedule.nextMillis()),
+                schedule.nodes());
     }
 
     static LockInfo of(LockView lock) {

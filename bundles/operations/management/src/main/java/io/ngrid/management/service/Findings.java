@@ -36,7 +36,7 @@ final class Findings {
             forming no-leader writes-refused node-degraded node-refused disk-full shortage subscription-full
             node-unreachable node-not-serving membership elections gateway realm-unavailable
             disk-low node-memory queue-memory queue-disk maps-memory queue-full
-            codec-missing component-failed listener-refused listener-failing handler-hung key-blocked not-selected retrying stalled singleton-overdue no-consumer messages-missed
+            codec-missing component-failed listener-refused listener-failing handler-hung key-blocked not-selected retrying stalled singleton-overdue schedule-blocked schedule-overdue no-consumer messages-missed
             node-lagging disk-slow node-slow certificate""".split("\\s"));
 
     /** There can be many of these, and they can wait. */

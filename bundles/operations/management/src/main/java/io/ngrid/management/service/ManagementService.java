@@ -9,6 +9,7 @@ import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.admin.ScheduleOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.callback.TaskTimer;
@@ -119,6 +120,11 @@ public final class ManagementService implements Management, AutoCloseable {
     @Override
     public MapOperations maps(Actor actor) {
         return new MapService(view, new Audit(view::audit, actor));
+    }
+
+    @Override
+    public ScheduleOperations schedules(Actor actor) {
+        return new ScheduleService(view, new Audit(view::audit, actor));
     }
 
     @Override

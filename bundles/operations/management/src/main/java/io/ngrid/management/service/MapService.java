@@ -15,6 +15,7 @@ import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Schedules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ final class MapService implements MapOperations {
                 "map-create",
                 map,
                 () -> {
+                    requireEditable(map);
                     MapSettings wanted = SettingsText.apply(MAP, settings, MAP.defaults(map));
                     return lock.run(() -> {
                         if (catalog.maps().stream().anyMatch(each -> each.name().equals(map))) {
@@ -72,6 +74,7 @@ final class MapService implements MapOperations {
                         "map-set",
                         map,
                         () -> lock.run(() -> {
+                            requireEditable(map);
                             MapSettings current = catalog.map(map);
                             MapSettings next = SettingsText.apply(MAP, settings, current);
                             view.managedNode().changeMap(next);
@@ -85,6 +88,7 @@ final class MapService implements MapOperations {
     @Override
     public void delete(String map, boolean force) {
         audit.run("map-delete", map, () -> {
+            requireEditable(map);
             String name = catalog.map(map).name();
             view.managedNode().deleteMap(name, force);
             view.statusNow();
@@ -95,6 +99,7 @@ final class MapService implements MapOperations {
     @Override
     public void clear(String map) {
         audit.run("map-clear", map, () -> {
+            requireEditable(map);
             DistributedMap<byte[], byte[]> handle = catalog.open(catalog.map(map));
             long size = handle.sizeAsLong();
             handle.clear();
@@ -183,10 +188,13 @@ final class MapService implements MapOperations {
         return audit.run(
                         "map-put",
                         map,
-                        () -> Optional.ofNullable(write.to(
-                                catalog.open(settings),
-                                encodeKey(settings, key),
-                                Contents.encode("map " + map + ", for its values,", settings.valueCodec(), value))),
+                        () -> {
+                            requireEditable(map);
+                            return Optional.ofNullable(write.to(
+                                    catalog.open(settings),
+                                    encodeKey(settings, key),
+                                    Contents.encode("map " + map + ", for its values,", settings.valueCodec(), value)));
+                        },
                         previous -> previous.isPresent() ? "replaced an entry" : "added an entry")
                 .map(previous -> Contents.text(settings.valueCodec(), previous))
                 .orElse(null);
@@ -202,6 +210,15 @@ final class MapService implements MapOperations {
                         previous -> previous.isPresent() ? "removed an entry" : "there was no such entry")
                 .map(previous -> Contents.text(settings.valueCodec(), previous))
                 .orElse(null);
+    }
+
+    /** Removing one key remains possible, because it repairs a schedule whose state cannot be read. */
+    private static void requireEditable(String map) {
+        if (map.equals(Schedules.MAP)) {
+            throw new IllegalArgumentException(
+                    "map " + map + " holds the state of all schedules, and changing it could repeat their occurrences;"
+                            + " use ngrid:schedule-pause, ngrid:schedule-run or ngrid:schedule-delete instead");
+        }
     }
 
     private byte[] encodeKey(MapSettings map, String key) {

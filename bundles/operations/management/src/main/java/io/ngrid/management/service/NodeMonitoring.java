@@ -18,6 +18,7 @@ import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.ScheduleView;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,10 +142,23 @@ final class NodeMonitoring implements Monitoring {
         return Stream.of(
                         findings.of(status, view.reports(), refusedFiles(), gateways(), clock.millis()),
                         fileChecks.findings(node),
+                        ScheduleFindings.of(
+                                Summaries.currentReports(status, view.reports()).values(), overdueSchedules(status)),
                         ConventionFindings.ofPolicies(node, gateways.policies().orElse(Policies.NONE)))
                 .flatMap(List::stream)
                 .sorted(Findings.BY_URGENCY)
                 .toList();
+    }
+
+    /** During an outage, or in a replica that is still catching up, any schedule can look overdue. */
+    private List<ScheduleView> overdueSchedules(NodeStatus status) {
+        List<ScheduleView> overdue =
+                schedules().stream().filter(ScheduleView::overdue).toList();
+        return overdue.isEmpty()
+                        || (status.quorums().writesAllowed()
+                                && readiness().stream().allMatch(HealthCheck::ok))
+                ? overdue
+                : List.of();
     }
 
     /** Each node counts from its own start at the earliest, and any of them may become the leader. */
@@ -220,5 +234,10 @@ final class NodeMonitoring implements Monitoring {
     @Override
     public List<LockView> locks() {
         return view.locks();
+    }
+
+    @Override
+    public List<ScheduleView> schedules() {
+        return ScheduleService.inReplica(view);
     }
 }

@@ -9,6 +9,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The findings about the files, workers and listeners of a container. */
 final class SetupFindings {
@@ -29,14 +31,14 @@ final class SetupFindings {
             for (SetupProblem problem : report.problems()) {
                 if (problem.kind() != SetupProblem.Kind.CODEC_MISSPELT
                         || misspelt.merge(new Named(problem.subject(), problem.name()), 1, Integer::sum) == nodes) {
-                    found.add(of(report.node(), problem));
+                    Optional.ofNullable(of(report.node(), problem)).ifPresent(found::add);
                 }
             }
         }
         return found;
     }
 
-    private static Finding of(String node, SetupProblem problem) {
+    private static @Nullable Finding of(String node, SetupProblem problem) {
         return switch (problem.kind()) {
             case CODEC_MISSING, CODEC_MISSPELT ->
                 warning(
@@ -78,25 +80,7 @@ final class SetupFindings {
                         problem,
                         "That node's log has the exception, under listener_failed. Remove its cause, or correct or close the listener."
                                 + " The change is retried at least once a minute.");
-            case SCHEDULE_BLOCKED ->
-                warning(
-                        "schedule-blocked",
-                        node,
-                        problem,
-                        "Remove the cause. The latest occurrence is then offered, and other schedules continue meanwhile.");
-            case SCHEDULE_DIFFERS ->
-                warning(
-                        "schedule-differs",
-                        node,
-                        problem,
-                        "Give all nodes the same definition. If no node has the one in effect any more, run ngrid:schedule-delete "
-                                + problem.name() + ".");
-            case SCHEDULE_CLOCK ->
-                warning(
-                        "schedule-clock",
-                        node,
-                        problem,
-                        "Check the clocks of all nodes. To run a job that is omitted meanwhile, use ngrid:schedule-run.");
+            case SCHEDULE_BLOCKED, SCHEDULE_DIFFERS, SCHEDULE_CLOCK -> null; // see ScheduleFindings
             case FILE_IGNORED ->
                 warning(
                         "file-ignored",

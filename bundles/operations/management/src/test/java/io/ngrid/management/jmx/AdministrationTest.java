@@ -252,14 +252,19 @@ class AdministrationTest {
                         "showOverview",
                         "showPolicies",
                         "showPolicyChanges",
+                        "showSchedules",
                         "showTemporaryQueue",
                         "applyPolicies",
                         "breakLock",
                         "createMap",
                         "createQueue",
                         "createTopic",
+                        "deleteSchedule",
                         "deleteTemporaryQueue",
-                        "raiseTokens");
+                        "pauseSchedule",
+                        "raiseTokens",
+                        "resumeSchedule",
+                        "runSchedule");
     }
 
     @Test

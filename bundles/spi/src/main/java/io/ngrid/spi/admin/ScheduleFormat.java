@@ -1,0 +1,30 @@
+package io.ngrid.spi.admin;
+
+import io.ngrid.spi.view.ScheduleView;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/**
+ * The text for a schedule that the shell, JMX and the findings share.
+ *
+ * @since 1.9
+ */
+public final class ScheduleFormat {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX", Locale.ROOT);
+
+    private ScheduleFormat() {}
+
+    /** An ISO 8601 time in the schedule's zone; empty for 0. It has the offset, because a local time can occur twice. */
+    public static String time(ScheduleView schedule, long epochMillis) {
+        return epochMillis == 0
+                ? ""
+                : TIME.format(Instant.ofEpochMilli(epochMillis).atZone(ZoneId.of(schedule.zone())));
+    }
+
+    /** Returns {@code active}, {@code paused} or {@code overdue}. */
+    public static String state(ScheduleView schedule) {
+        return schedule.paused() ? "paused" : schedule.overdue() ? "overdue" : "active";
+    }
+}
