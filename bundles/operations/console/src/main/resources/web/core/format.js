@@ -74,7 +74,9 @@ export function date(millis) {
 export function zonedTime(millis, timeZone) {
   try {
     // Swedish dates have the form of ISO 8601.
-    return new Date(millis).toLocaleString("sv", { timeZone, timeZoneName: "longOffset" }).replace("GMT", "UTC");
+    return new Date(millis)
+      .toLocaleString("sv", { timeZone: timeZone.replace(/^(UTC?|GMT)(?=[+-])/, ""), timeZoneName: "longOffset" })
+      .replace("GMT", "UTC");
   } catch {
     return new Date(millis).toISOString();
   }

@@ -24,11 +24,13 @@ const COLUMNS = [
   { title: "Target", kind: "prose secondary", cell: targetLink },
   {
     title: "Last run",
+    kind: "prose",
     sort: { id: "last", by: ({ lastRunMillis }) => lastRunMillis },
     cell: ({ lastRunMillis, zone }) => (lastRunMillis ? zonedTime(lastRunMillis, zone) : faint(NONE)),
   },
   {
     title: "Next run",
+    kind: "prose",
     sort: { id: "next", by: ({ nextMillis }) => nextMillis || Number.MAX_SAFE_INTEGER },
     cell: ({ nextMillis, zone }) => (nextMillis ? zonedTime(nextMillis, zone) : faint(NONE)),
   },
