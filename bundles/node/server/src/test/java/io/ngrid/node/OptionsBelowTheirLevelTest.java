@@ -15,6 +15,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.Schedule;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
@@ -27,6 +28,7 @@ import io.ngrid.transport.NettyTransportFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -94,6 +96,27 @@ class OptionsBelowTheirLevelTest {
 
             delivery.release();
             assertThat(queue).containsExactly("plain");
+        }
+    }
+
+    @Test
+    void coordinationIsNotExecuted(@TempDir Path directory) {
+        try (RunningNode node = node(directory, FeatureLevel.COORDINATION - 1)) {
+            node.start();
+            DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
+            AtomicPart offer = node.queue("q", Codecs.string()).offering("job");
+            List<ThrowingCallable> calls = List.of(
+                    () -> map.addAndGet("k", 1),
+                    () -> node.atomically(map.adding("k", 1)),
+                    () -> node.atomically(new OperationId("p", 1), List.of(map.adding("k", 1))),
+                    () -> map.touch("k", Duration.ofHours(1)),
+                    () -> map.hold("k", "v", Duration.ofHours(1)),
+                    () -> node.schedule(Schedule.of("s", "* * * * *", ZoneOffset.UTC), offer));
+            assertThat(calls)
+                    .allSatisfy(call -> assertThatThrownBy(call)
+                            .isInstanceOf(NotExecutedException.class)
+                            .hasMessageContaining("feature level 11"));
+            assertThat(map.size()).isZero();
         }
     }
 

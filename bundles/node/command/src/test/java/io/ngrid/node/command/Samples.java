@@ -6,6 +6,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import java.time.Duration;
@@ -59,7 +60,13 @@ public final class Samples {
     }
 
     public Action action() {
-        return switch (random.nextInt(29)) {
+        return switch (random.nextInt(32)) {
+            case 29 -> add();
+            case 30 ->
+                new MapAction.Hold(
+                        new MapAction.Put(text(), bytes(), bytes(), pick(MapAction.Condition.values()), number()),
+                        number());
+            case 31 -> new MapAction.Touch(text(), list(() -> new Lease(bytes(), number(), number())));
             case 23, 24, 25 -> withOptions();
             case 26, 27, 28 -> lock();
             case 20, 21, 22 -> element();
@@ -154,8 +161,13 @@ public final class Samples {
         };
     }
 
+    private Action add() {
+        return new MapAction.Add(text(), bytes(), random.nextLong(), number(), random.nextBoolean());
+    }
+
     private Action step() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
+            case 5 -> add();
             case 0 -> offer();
             case 1 -> offerWith();
             case 2 -> putWithExpiry();
@@ -191,7 +203,9 @@ public final class Samples {
     }
 
     public Result result() {
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(14)) {
+            case 12 -> new Result.Touched(list(() -> random.nextInt(200_000)));
+            case 13 -> new Result.OfferedEach(list(() -> new Result.Offered(pick(Result.Verdict.values()), number())));
             case 10 -> new Result.Offered(pick(Result.Verdict.values()), number());
             case 11 -> new Result.Locked(number(), number());
             case 9 -> new Result.Redriven(random.nextInt(1_000), number(), number());

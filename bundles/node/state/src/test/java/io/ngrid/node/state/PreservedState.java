@@ -7,6 +7,8 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
@@ -284,10 +286,10 @@ final class PreservedState {
             same("MapSettings.valueCodec", s -> map(s).settings().valueCodec(), "own"),
             same("MapSettings.valueClasses", s -> map(s).settings().valueClasses(), "[com.acme.Value]"),
             same("MapSettings.ttl", s -> map(s).settings().ttl(), "PT50H"),
-            same("MapState.entries", s -> map(s).size(), 3),
-            same("MapState.bytes", s -> map(s).bytes(), 22),
+            same("MapState.entries", s -> map(s).size(), 6),
+            same("MapState.bytes", s -> map(s).bytes(), 45),
             same("MapState.keyLevel", s -> map(s).keyLevel(), 4),
-            new Row("MapState.puts", s -> map(s).puts(), 4, 3),
+            new Row("MapState.puts", s -> map(s).puts(), 8, 6),
             new Row("MapState.removes", s -> map(s).removes(), 1, 0),
             same("StoredValue.value", s -> TestGrid.text(entry(s, "own").value()), "3"),
             same(
@@ -298,6 +300,11 @@ final class PreservedState {
             same("StoredValue.deadline", s -> entry(s, "permanent").deadline(), StoredValue.NO_DEADLINE),
             same("StoredValue.deadline", s -> left(s, entry(s, "default").deadline()), 40),
             same("StoredValue.deadline", s -> left(s, entry(s, "own").deadline()), 60),
+            same("StoredValue.value", s -> entry(s, "counter").asCounter(), -42),
+            same("StoredValue.deadline", s -> left(s, entry(s, "counter").deadline()), 20),
+            same("StoredValue.deadline", s -> left(s, entry(s, "touched").deadline()), 76),
+            same("StoredValue.value", s -> TestGrid.text(entry(s, "held").value()), "6"),
+            same("StoredValue.deadline", s -> left(s, entry(s, "held").deadline()), 1),
             same("Producer.sequence", s -> s.producers().require("shop").sequence(), Long.MAX_VALUE),
             same("Producer.target", s -> s.producers().require("shop").target(), "q"),
             same("Producer.time", s -> left(s, s.producers().require("shop").time()), -4),
@@ -395,6 +402,8 @@ final class PreservedState {
         grid.run(TestGrid.put("m", "default", "2"));
         grid.run(new MapAction.PutWithTtl((MapAction.Put) TestGrid.put("m", "own", "3"), 70 * HOUR));
         grid.run(new MapAction.PutWithTtl((MapAction.Put) TestGrid.put("m", "expired", "4"), HOUR));
+        grid.run(new MapAction.Add("m", TestGrid.bytes("counter"), 8, 30 * HOUR, true));
+        grid.run(TestGrid.put("m", "touched", "5"));
 
         grid.run(new CatalogAction.CreateQueue(QUEUE.with(QUEUE.deliveries().withStrict(false))));
         grid.run(TestGrid.offer("q", "polled", "redriven", "dead", "retrying", "in flight", "retried"));
@@ -408,6 +417,9 @@ final class PreservedState {
         grid.advance(6 * HOUR);
         grid.run(new QueueAction.OfferWith("keyed", KEYED_BODIES.get(6), YOUNG_KEY, 0));
         publish(grid);
+        grid.run(new MapAction.Add("m", TestGrid.bytes("counter"), -50, 30 * HOUR, true));
+        grid.run(new MapAction.Touch(
+                "m", List.of(new Lease(TestGrid.bytes("touched"), EntryLeases.ANY_VERSION, 80 * HOUR))));
         Action tooLarge = TestGrid.offer("q", "x".repeat(6_000));
         grid.run(new CompositeAction.Idempotent("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
         grid.run(new CompositeAction.Idempotent("full", 1, tooLarge));
@@ -423,6 +435,7 @@ final class PreservedState {
         grid.run(new ElementAction.Pause("q", true));
 
         leaseFromTopic(grid);
+        grid.run(new MapAction.Hold((MapAction.Put) TestGrid.put("m", "held", "6"), HOUR));
         grid.run(new LockAction.RaiseTokens(40));
         grid.run(new LockAction.Acquire("report", HOLDER, "billing", HOUR));
         grid.run(new LockAction.Acquire("released", HOLDER, "billing", HOUR));

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteWriter;
@@ -36,6 +37,7 @@ import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.view.Schedules;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -143,7 +145,7 @@ class ActionLimitsTest {
                 .isFalse();
     }
 
-    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a}, and lock {@code held} token 1.
+    /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a} and counter {@code n}, and lock {@code held} token 1.
      * Topic {@code t} has the subscription {@code q}, and topic {@code volatile} a temporary one.
      */
     private static final class Cluster {
@@ -171,6 +173,8 @@ class ActionLimitsTest {
             run(new CatalogAction.CreateTemporary(ActionTable.temporary(ActionTable.TEMPORARY, "volatile"), MINUTE));
             run(new CatalogAction.CreateSubscription(
                     QueueSettings.of("sub", "bytes").with(DeliverySettings.UNSET.withTopic("absent")), null));
+            run(ActionTable.add('n'));
+            run(new CatalogAction.CreateMap(MapSettings.of(Schedules.MAP, "string", "bytes")));
         }
 
         Cluster run(Action action) {

@@ -18,6 +18,8 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
@@ -40,6 +42,7 @@ import io.ngrid.spi.gateway.Mark;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
+import io.ngrid.spi.view.Schedules;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -107,6 +110,8 @@ final class ActionTable {
             new QueueAction.OfferWith("q", Envelope.wrap(BODY.get(0), "k", Map.of("h", "v")), DIGEST, 0);
     private static final Action KEYED_DELAYED = new QueueAction.OfferWith("q", BODY.get(0), DIGEST, MINUTE);
     private static final Action PUT_EXPIRING = new MapAction.PutWithExpiry(put('b', 1), MINUTE, true);
+    private static final Action PUT_SCHEDULE =
+            new MapAction.Put(Schedules.MAP, key('s'), key('v'), MapAction.Condition.ALWAYS, 0);
     private static final Action HOLDING = new LockAction.Check("held", 1);
 
     private static final Action PUBLISH = new QueueAction.Offer("topic:t", BODY);
@@ -409,7 +414,33 @@ final class ActionTable {
                     new DeliveryAction.ReceiveFollowing("q", List.of(IN_FLIGHT), 2, MINUTE),
                     HELD_RESERVE),
             row("bulk-delete", 10, bulk(Change.DELETE, "", List.of())),
-            row("bulk-move", 10, bulk(Change.MOVE, "other", BODY), DISK));
+            row("bulk-move", 10, bulk(Change.MOVE, "other", BODY), DISK),
+            row("add-to-new-counter", 12, add('b'), DISK, MAP_MEMORY),
+            row("add-to-existing-counter", 12, add('n'), DISK),
+            row("add-with-ttl", 12, new MapAction.Add("m", key('n'), Long.MIN_VALUE, MINUTE, false), DISK),
+            row("atomic-add-to-new-counter", 12, atomically(add('b')), DISK, MAP_MEMORY),
+            row("atomic-add-to-existing-counter", 12, atomically(add('n')), DISK),
+            row("atomic-add-and-put", 12, atomically(add('n'), put('n', 100)), DISK, MAP_MEMORY),
+            row("idempotent-atomic-add", 12, once(atomically(add('b'))), DISK, MAP_MEMORY),
+            row("hold", 12, new MapAction.Hold(put('b', 1), MINUTE), DISK, MAP_MEMORY),
+            row("hold-smaller", 12, new MapAction.Hold(put('a', 1), MINUTE), DISK),
+            row(
+                    "touch",
+                    12,
+                    new MapAction.Touch(
+                            "m",
+                            List.of(
+                                    new Lease(key('a'), EntryLeases.ANY_VERSION, MINUTE),
+                                    new Lease(key('b'), 7, MINUTE)))),
+            row(
+                    "atomic-schedule-and-offer",
+                    4,
+                    atomically(PUT_SCHEDULE, OFFER),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("atomic-schedule-and-put", 4, atomically(PUT_SCHEDULE, put('b', 1)), DISK, MAP_MEMORY));
 
     /** Names the ready element 3. */
     private static Action bulk(Change change, String target, List<byte[]> bodies) {
@@ -445,6 +476,10 @@ final class ActionTable {
 
     static MapAction.Put put(char key, int size) {
         return new MapAction.Put("m", key(key), new byte[size], MapAction.Condition.ALWAYS, 0);
+    }
+
+    static Action add(char key) {
+        return new MapAction.Add("m", key(key), 9, 0, true);
     }
 
     private static Action putIf(char key, MapAction.Condition condition) {
