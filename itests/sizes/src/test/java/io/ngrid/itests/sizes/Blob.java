@@ -24,6 +24,11 @@ record Blob(int id, int size) {
         }
 
         @Override
+        public boolean preservesPrefixes() {
+            return true;
+        }
+
+        @Override
         public byte[] encode(Blob blob) {
             return blob.bytes();
         }

@@ -25,6 +25,9 @@ final class Limits {
     static final int MAX_MAPS_BYTES = 128 * MIB;
     static final int MAP_ENTRY_OVERHEAD = 128;
     static final int MAX_LOCKS = 10_000;
+    static final int MAX_SCHEDULED_BYTES = 8 << 10;
+    static final int MAX_SCHEDULED_HEADERS = 14;
+    static final int MAX_CRON = 500;
     static final Duration MAX_LEASE = Duration.ofHours(1);
     static final Duration MAX_DELAY = Duration.ofDays(366);
     static final Duration MAX_ENTRY_TTL = Duration.ofDays(366);

@@ -31,13 +31,20 @@ record Scenario(String name, Body body) {
             new Scenario("topic.temporaryQueues", TopicScenarios::temporaryQueues),
             new Scenario("node.locks", NodeScenarios::locks),
             new Scenario("node.atomicSteps", NodeScenarios::atomicSteps),
-            new Scenario("node.backup", NodeScenarios::backup));
+            new Scenario("node.backup", NodeScenarios::backup),
+            new Scenario("coordination.scans", CoordinationScenarios::scans),
+            new Scenario("coordination.counters", CoordinationScenarios::counters),
+            new Scenario("coordination.heldEntries", CoordinationScenarios::heldEntries),
+            new Scenario("coordination.events", CoordinationScenarios::events),
+            new Scenario("coordination.schedule", CoordinationScenarios::schedule));
 
-    /** These fill a limit of the whole cluster or topic, which takes long. Each round runs one. Their number is odd, so that each alternates between leader and follower. */
+    /** These fill a limit of the whole cluster or topic, or outlast a lease, which takes long. Each round runs one. Their number is odd, so that each alternates between leader and follower. */
     static final List<Scenario> RARE = List.of(
             new Scenario("map.allMemory", MapScenarios::allMemory),
             new Scenario("node.allLocks", NodeScenarios::allLocks),
             new Scenario("topic.allSubscriptions", TopicScenarios::allSubscriptions),
             new Scenario("map.readsBeyondHeap", step -> MapScenarios.answersBeyondHeap(step, true)),
-            new Scenario("map.resultsBeyondHeap", step -> MapScenarios.answersBeyondHeap(step, false)));
+            new Scenario("map.resultsBeyondHeap", step -> MapScenarios.answersBeyondHeap(step, false)),
+            new Scenario("coordination.manyRenewals", step -> CoordinationScenarios.renewals(step, Limits.MAX_BATCH)),
+            new Scenario("coordination.largeRenewals", step -> CoordinationScenarios.renewals(step, 3)));
 }

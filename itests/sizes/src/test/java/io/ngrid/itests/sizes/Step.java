@@ -3,6 +3,7 @@ package io.ngrid.itests.sizes;
 import static io.ngrid.itests.sizes.Inputs.padded;
 import static io.ngrid.itests.sizes.Limits.MAX_NAME;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -105,10 +106,14 @@ final class Step {
     }
 
     DistributedMap<Blob, Blob> map() {
+        return map(Blob.CODEC);
+    }
+
+    <V> DistributedMap<Blob, V> map(Codec<V> values) {
         String name = name(MAX_NAME);
-        node.createMap(MapSettings.of(name, Blob.CODEC.name(), Blob.CODEC.name()));
+        node.createMap(MapSettings.of(name, Blob.CODEC.name(), values.name()));
         deletions.push(() -> node.deleteMap(name, true));
-        return node.map(name, Blob.CODEC, Blob.CODEC);
+        return node.map(name, Blob.CODEC, values);
     }
 
     /** The topic's name leaves room for those of its subscriptions. */
