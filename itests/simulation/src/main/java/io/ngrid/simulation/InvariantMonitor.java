@@ -12,6 +12,7 @@ import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -31,12 +32,15 @@ final class InvariantMonitor {
     final KeyMonitor keys = new KeyMonitor(this);
     final MessagingMonitor messaging = new MessagingMonitor(this);
     final LockMonitor locks = new LockMonitor(this);
+    final HeldEntryMonitor heldEntries = new HeldEntryMonitor(this);
+    final ScheduleMonitor schedule = new ScheduleMonitor(this);
     final TtlMapMonitor ttlMap = new TtlMapMonitor(this);
     final StateMonitor states = new StateMonitor(this);
     final FeatureLevelMonitor levels = new FeatureLevelMonitor(this);
     final MembershipMonitor members = new MembershipMonitor(this);
     final LogTimeMonitor time = new LogTimeMonitor(this);
     final ShortageMonitor shortages = new ShortageMonitor(this);
+    final Set<CoordinationCase> coordinationCases = EnumSet.noneOf(CoordinationCase.class);
 
     /** The highest position that each node has reached in any snapshot. */
     final Map<Member, Long> snapshotPositions = new HashMap<>();
@@ -75,6 +79,10 @@ final class InvariantMonitor {
     void rolledBack(NodeId node) {
         votes.rolledBack(node);
         logs.rolledBack(node);
+    }
+
+    void reached(CoordinationCase reached) {
+        coordinationCases.add(reached);
     }
 
     boolean isViolated() {

@@ -78,6 +78,8 @@ record Plan(
 
     static final long LAST_SEED_WITHOUT_SIZES = 700_000;
 
+    static final long LAST_SEED_WITHOUT_COORDINATION = 800_000;
+
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
 
@@ -178,6 +180,11 @@ record Plan(
                 && hasKeysAndLocks()
                 && !variations.contains(Variation.SMALL_BOUNDS)
                 && !variations.contains(Variation.LARGE_VALUES);
+    }
+
+    /** Whether clients also use counters, held entries, complete events and a schedule. */
+    boolean hasCoordination() {
+        return seed > LAST_SEED_WITHOUT_COORDINATION && hasKeysAndLocks();
     }
 
     SizeLimits limits() {

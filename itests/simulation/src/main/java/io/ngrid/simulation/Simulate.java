@@ -185,6 +185,7 @@ public final class Simulate {
                         0,
                         ElectionStats.Sample.NONE,
                         Set.of(),
+                        Set.of(),
                         0,
                         "[simulator]",
                         String.valueOf(e),

@@ -54,6 +54,7 @@ public final class Simulation {
      * @param answered number of calls with a definite result
      * @param elections election statistics
      * @param cases the cases of topics, priorities and expiry that occurred
+     * @param coordinationCases the cases of counters, held entries, events and schedules that occurred
      * @param digest digest of the whole trace
      * @param rule the violated rule, or null
      * @param message description of the violation, or null
@@ -67,6 +68,7 @@ public final class Simulation {
             long answered,
             ElectionStats.Sample elections,
             Set<MessagingCase> cases,
+            Set<CoordinationCase> coordinationCases,
             long digest,
             @Nullable String rule,
             @Nullable String message,
@@ -85,6 +87,7 @@ public final class Simulation {
     private final @Nullable GreedyWorkload greedy;
     private final @Nullable MessagingWorkload messaging;
     private final @Nullable SizeWorkload sizes;
+    private final @Nullable CoordinationWorkload coordination;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -137,6 +140,8 @@ public final class Simulation {
                 ? new MessagingWorkload(cluster, plan, recorder)
                 : null;
         sizes = plan.hasScaledLimits() ? new SizeWorkload(cluster, plan) : null;
+        coordination =
+                plan.hasCoordination() && !options.noKeysAndLocks() ? new CoordinationWorkload(cluster, plan) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -187,6 +192,7 @@ public final class Simulation {
                 recorder.answered(),
                 elections,
                 Set.copyOf(cluster.monitor().messaging.cases),
+                Set.copyOf(cluster.monitor().coordinationCases),
                 cluster.trace().digest(),
                 violation == null ? null : violation.rule(),
                 violation == null ? null : violation.getMessage(),
@@ -225,6 +231,9 @@ public final class Simulation {
         }
         if (sizes != null) {
             sizes.start();
+        }
+        if (coordination != null) {
+            coordination.start();
         }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
@@ -303,6 +312,9 @@ public final class Simulation {
         drain();
         converge();
         faults.shortages.awaitNoneReported();
+        if (coordination != null) {
+            coordination.checkWithoutFaults();
+        }
         if (greedy != null) {
             greedy.checkAtTheLimit(drainer());
         }
@@ -378,6 +390,9 @@ public final class Simulation {
         if (sizes != null) {
             sizes.stop();
         }
+        if (coordination != null) {
+            coordination.stop();
+        }
         // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
         // timeout [S5].
         long turns = consumers == null
@@ -391,6 +406,7 @@ public final class Simulation {
                         && (consumers == null || consumers.pending() == 0)
                         && (keys == null || keys.pending() == 0)
                         && (sizes == null || sizes.pending() == 0)
+                        && (coordination == null || coordination.pending() == 0)
                         && (greedy == null || greedy.pending() == 0)
                         && (messaging == null || messaging.pending() == 0));
         if (messaging != null) {

@@ -84,6 +84,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
             monitor.ttlMap.beforeApply(entry.index(), entry.time());
             ApplyResult applied = before.apply(entry);
             states.add(applied.state());
+            monitor.heldEntries.beforeActions(entry, applied);
             applied.bodies()
                     .forEach(change -> change.forEachNew((queue, sequence, body) -> {
                         if (queue != QueueState.createdOf(queue)) {
@@ -115,6 +116,8 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 monitor.keys.afterApply(applied.state());
                 monitor.messaging.afterApply(applied.state());
                 monitor.locks.afterApply(applied.state());
+                monitor.heldEntries.afterApply(applied);
+                monitor.schedule.afterApply(applied);
             }
         } catch (RuntimeException e) {
             monitor.fail("[R6]", "entry " + entry + " cannot be applied: " + e);
@@ -123,6 +126,15 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
+        if (HeldEntryMonitor.concerns(action)) {
+            if (operations.add(operation)) {
+                monitor.heldEntries.executed(action, result);
+            }
+            return;
+        }
+        if (action instanceof MapAction.Add && operations.contains(operation)) {
+            monitor.reached(CoordinationCase.ADDITION_REPEATED_IN_LOG);
+        }
         if (monitor.messaging.concerns(action)) {
             if (operations.add(operation) && !servedAsReads.contains(operation)) {
                 monitor.messaging.executed(action, result);

@@ -23,13 +23,13 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void furtherSeedsPass() throws InterruptedException {
-        assertThat(Simulate.run("--seeds", "11-60")).isTrue();
+        assertThat(Simulate.run("--seeds", "11-57")).isTrue();
     }
 
     @Test
     @Tag("full")
     void remainingSeedsPass() throws InterruptedException {
-        assertThat(Simulate.run("--seeds", "61-160")).isTrue();
+        assertThat(Simulate.run("--seeds", "58-160")).isTrue();
         assertThat(Simulate.run("--seeds", "181-200", "--lasting")).isTrue();
     }
 
@@ -64,6 +64,24 @@ class SimulationTest {
                         .as("seed %d: %s", seed, outcome.message())
                         .isNull();
                 missing.removeAll(outcome.cases());
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    /** Runs only as many seeds as it takes, beginning with one that reaches many cases. */
+    @Test
+    @Tag("slow")
+    void seedsWithCoordinationPassAndReachEveryCase() {
+        Set<CoordinationCase> missing = EnumSet.allOf(CoordinationCase.class);
+        for (int i = 13; i <= 40 && !missing.isEmpty(); i++) {
+            long seed = Plan.LAST_SEED_WITHOUT_COORDINATION + i;
+            if (Plan.of(seed, Options.any()).hasCoordination()) {
+                Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
+                assertThat(outcome.rule())
+                        .as("seed %d: %s", seed, outcome.message())
+                        .isNull();
+                missing.removeAll(outcome.coordinationCases());
             }
         }
         assertThat(missing).isEmpty();

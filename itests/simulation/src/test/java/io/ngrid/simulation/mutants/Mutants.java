@@ -84,6 +84,10 @@ public final class Mutants {
             Map.entry("160", 700_016L),
             Map.entry("161", 700_012L),
             Map.entry("162", 700_008L),
+            Map.entry("170", 800_013L),
+            Map.entry("171", 800_013L),
+            Map.entry("172", 800_013L),
+            Map.entry("173", 800_013L),
             Map.entry("80", 1_001L),
             Map.entry("81", 1_006L),
             Map.entry("82", 1_017L),
@@ -96,14 +100,18 @@ public final class Mutants {
             Map.entry("51", 3L));
 
     /** For some mutants, the start of the violation that must detect them. Another one would not show that this check works. */
-    static final Map<String, String> DETECTED_AS = Map.of(
-            "150", "[Q36] all or none",
-            "151", "[Q36] one order",
-            "152", "[Q38]",
-            "153", "[Q39]",
-            "154", "[Q41]",
-            "155", "[Q37]",
-            "156", "[Q40]");
+    static final Map<String, String> DETECTED_AS = Map.ofEntries(
+            Map.entry("150", "[Q36] all or none"),
+            Map.entry("151", "[Q36] one order"),
+            Map.entry("152", "[Q38]"),
+            Map.entry("153", "[Q39]"),
+            Map.entry("154", "[Q41]"),
+            Map.entry("155", "[Q37]"),
+            Map.entry("156", "[Q40]"),
+            Map.entry("170", "[Q51]"),
+            Map.entry("171", "[Q52]"),
+            Map.entry("172", "[L3]"),
+            Map.entry("173", "[Q53]"));
 
     public static final List<Mutant> ALL = List.of(
             Mutant.of("1", "no fsync after a vote", STORAGE + "file/SlotFile.java", """
@@ -669,6 +677,31 @@ public final class Mutants {
                     "node/command/src/main/java/io/ngrid/node/rpc/Request.java",
                     "action.encodedBytes()",
                     "0"),
+            Mutant.of(
+                    "170",
+                    "a retried addition is applied again",
+                    STATE + "Execution.java",
+                    "Outcome outcome = session.deduplicate(sequence);",
+                    "Outcome outcome = session.deduplicate(sequence);"
+                            + " if (outcome instanceof Outcome.Executed && action instanceof MapAction.Add) action.execute(this);"),
+            Mutant.of(
+                    "171",
+                    "a stale renewal extends the value of another writer",
+                    STATE + "MapExecution.java",
+                    "lease.version() == stored.version()",
+                    "lease.version() <= stored.version()"),
+            Mutant.of(
+                    "172",
+                    "a listener that resumes receives updates as additions",
+                    CLIENT + "map/MapWatch.java",
+                    "complete(merged, after == 0)",
+                    "complete(merged, true)"),
+            Mutant.of(
+                    "173",
+                    "a clock that was set back repeats occurrences",
+                    "node/server/src/main/java/io/ngrid/node/schedule/ScheduleState.java",
+                    " || position.offered().containing(due) != null",
+                    ""),
             Mutant.of(
                     "100",
                     "the reason of a removed dead letter stays on disk",

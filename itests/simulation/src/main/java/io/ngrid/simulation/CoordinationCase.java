@@ -1,0 +1,25 @@
+package io.ngrid.simulation;
+
+/** Cases of counters, held entries, events and schedules that the seeds of the build must reach. */
+public enum CoordinationCase {
+    ADDITION_IN_STEP,
+    ADDITION_ROLLED_BACK,
+    ADDITION_ACROSS_FAILOVER,
+    ADDITION_REPEATED_IN_LOG,
+    ADDITION_UNANSWERED_BUT_APPLIED,
+    RENEWED_BY_NEXT_LEADER,
+    STALE_RENEWAL,
+    STALE_UPDATE,
+    STALE_REMOVAL,
+    EVENT_UPDATED,
+    EVENT_REMOVED,
+    EVENT_EXPIRED,
+    EVENT_MERGED,
+    CAUGHT_UP_AFTER_RESTART,
+    OCCURRENCE_LOST_RACE,
+    OCCURRENCE_OMITTED_AS_OFFERED,
+    SCHEDULE_CLOCK_SET_BACK,
+    SCHEDULE_DIFFERS,
+    SCHEDULE_PAUSED,
+    SCHEDULE_CONTINUED
+}

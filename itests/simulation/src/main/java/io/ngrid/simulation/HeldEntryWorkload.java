@@ -1,0 +1,70 @@
+package io.ngrid.simulation;
+
+import static io.ngrid.simulation.Text.bytes;
+
+import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.EntryLeases.Lease;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Owners compete for a few keys, and keep using their versions after they have lost them [Q52]. {@link HeldEntryMonitor} checks the effects. */
+final class HeldEntryWorkload {
+    private static final String MAP = HeldEntryMonitor.MAP;
+    private static final int KEYS = 4;
+    private static final int RECENT_LEASES = 4;
+
+    private final CoordinationCalls calls;
+    private final SplittableRandom random;
+    private final List<Lease> leases = new ArrayList<>();
+    private long values;
+
+    HeldEntryWorkload(CoordinationCalls calls, SplittableRandom random) {
+        this.calls = calls;
+        this.random = random;
+    }
+
+    void act(SimulatedNode node) {
+        int kind = random.nextInt(50);
+        if (leases.isEmpty() || kind < 10) {
+            hold(node, anyVersion(), MapAction.Condition.ALWAYS);
+        } else if (kind < 20) {
+            hold(node, recent(), MapAction.Condition.VERSION);
+        } else if (kind < 25) {
+            Lease lease = recent();
+            calls.write(node, new MapAction.Remove(MAP, lease.key(), lease.version()));
+        } else if (kind < 26) {
+            calls.write(node, new MapAction.ClearMap(MAP));
+        } else if (kind < 30) {
+            calls.write(node, new MapAction.Touch(MAP, List.of(anyVersion())));
+        } else {
+            calls.write(node, new MapAction.Touch(MAP, List.of(recent(), recent(), recent())));
+        }
+    }
+
+    private void hold(SimulatedNode node, Lease lease, MapAction.Condition condition) {
+        MapAction.Put put = new MapAction.Put(MAP, lease.key(), bytes("value-" + ++values), condition, lease.version());
+        calls.write(
+                node,
+                new MapAction.Hold(put, lease.nanos()),
+                result -> {
+                    if (result instanceof Result.Count version && version.value() != 0) {
+                        leases.add(new Lease(lease.key(), version.value(), lease.nanos()));
+                    }
+                },
+                () -> {});
+    }
+
+    private Lease anyVersion() {
+        return new Lease(
+                bytes("member-" + random.nextInt(KEYS)),
+                EntryLeases.ANY_VERSION,
+                random.nextLong(1, 2 * SimulatedCluster.SECOND));
+    }
+
+    private Lease recent() {
+        return leases.get(leases.size() - 1 - random.nextInt(Math.min(leases.size(), RECENT_LEASES)));
+    }
+}
