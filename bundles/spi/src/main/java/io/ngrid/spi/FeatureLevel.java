@@ -26,7 +26,7 @@ package io.ngrid.spi;
  * search</td></tr>
  *   <tr><td>11</td><td>the provenance of subscriptions; lost deliveries that cost no attempt; the outcomes of
  * the sends and commits of clients; policies, and dead letters that are sent or have expired</td></tr>
- *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a delay for the first retry; counters, held entries and schedules</td></tr>
+ *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a delay for the first retry; counters, held entries and schedules; reads that carry an epoch</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -146,6 +146,9 @@ public final class FeatureLevel {
 
     /** Elements are offered on a schedule, and nodes report their wall clocks to each other. */
     public static final int SCHEDULES = 12;
+
+    /** A voter's read carries its epoch, which can replace a heartbeat round. */
+    public static final int READ_EPOCHS = 12;
 
     /** The highest level that this version supports. */
     public static final int LATEST = 12;

@@ -129,6 +129,11 @@ final class MonitoredReplication implements Replication {
     }
 
     @Override
+    public long readIndexFor(Member sender, long epoch) {
+        return core.readIndexFor(sender, epoch);
+    }
+
+    @Override
     public boolean isKnownTo(Member follower, long index) {
         return core.isKnownTo(follower, index);
     }

@@ -197,6 +197,11 @@ final class VariedReplication implements Replication {
     }
 
     @Override
+    public long readIndexFor(Member sender, long epoch) {
+        return core.readIndexFor(sender, epoch);
+    }
+
+    @Override
     public boolean isKnownTo(Member follower, long index) {
         return core.isKnownTo(follower, index);
     }

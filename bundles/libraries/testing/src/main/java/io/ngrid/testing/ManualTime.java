@@ -137,6 +137,11 @@ final class ManualTime implements ReplicationFactory, InstantSource {
         }
 
         @Override
+        public long readIndexFor(Member sender, long epoch) {
+            return core.readIndexFor(sender, epoch);
+        }
+
+        @Override
         public boolean isKnownTo(Member follower, long index) {
             return core.isKnownTo(follower, index);
         }

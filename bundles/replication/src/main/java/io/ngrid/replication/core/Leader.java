@@ -174,6 +174,12 @@ final class Leader {
         }
     }
 
+    /** [L4] The request counts as its sender's echo, for this read only. */
+    long readIndexFor(Member sender, long sendersEpoch) {
+        boolean isQuorum = local.configuration().canCommit(voter -> voter.equals(local.self) || voter.equals(sender));
+        return isQuorum && sendersEpoch == epoch ? servedIndex() : -1;
+    }
+
     void onReadRequested(long read, long round) {
         reads.add(read, round, servedIndex());
     }

@@ -234,6 +234,11 @@ public final class ReplicationCore implements Replication {
     }
 
     @Override
+    public long readIndexFor(Member sender, long epoch) {
+        return leader == null ? -1 : leader.readIndexFor(sender, epoch);
+    }
+
+    @Override
     public boolean isKnownTo(Member member, long index) {
         return leader != null && leader.isKnownTo(member, index);
     }

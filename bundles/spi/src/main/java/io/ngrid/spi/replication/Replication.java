@@ -44,6 +44,15 @@ public interface Replication {
     boolean isKnownTo(Member follower, long index);
 
     /**
+     * The read index for a read that needs no heartbeat round, because its sender and this leader are a commit quorum [L4].
+     *
+     * @param sender the node whose caller reads
+     * @param epoch the sender's epoch at a time after the read began
+     * @return a negative number if the read needs a round
+     */
+    long readIndexFor(Member sender, long epoch);
+
+    /**
      * The log time at a given instant. It advances even while nothing is written [R6].
      *
      * @param nowNanos monotonic time

@@ -32,6 +32,7 @@ public final class ClientCodec {
     private static final int INTEREST = 4;
     private static final int DECLINE = 5;
     private static final int BATCH = 6;
+    private static final int READ_IN_EPOCH = 14;
 
     private static final int OPENED = 1;
     private static final int EXECUTED = 2;
@@ -116,6 +117,8 @@ public final class ClientCodec {
                         in.varint(),
                         ActionCodec.read(in));
             case READ -> new Request.Read(in.uuid(), in.varint(), in.varint(), in.varint(), QueryCodec.read(in));
+            case READ_IN_EPOCH ->
+                new Request.Read(in.uuid(), in.varint(), in.varint(), in.varint(), QueryCodec.read(in), in.varint());
             case INTEREST -> new Request.Interest(in.string(), in.bool(), in.integer());
             case DECLINE -> new Request.Decline(in.string(), in.bool(), in.varint());
             case BATCH -> Request.Batch.of(in.bytes());
@@ -137,10 +140,14 @@ public final class ClientCodec {
             out.u8(BATCH);
             out.bytes(batch.payload());
         } else if (request instanceof Request.Read read) {
-            writeHeader(out, READ, read.session(), read.read());
+            boolean hasEpoch = read.epoch() != Request.Read.NO_EPOCH;
+            writeHeader(out, hasEpoch ? READ_IN_EPOCH : READ, read.session(), read.read());
             out.varint(read.after());
             out.varint(read.timeoutMillis());
             QueryCodec.write(out, read.query());
+            if (hasEpoch) {
+                out.varint(read.epoch());
+            }
         } else if (request instanceof Request.Open open) {
             writeHeader(out, OPEN, open.session(), open.start());
         } else if (request instanceof Request.Interest interest) {

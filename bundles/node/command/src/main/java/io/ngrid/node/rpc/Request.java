@@ -112,8 +112,19 @@ public sealed interface Request {
      * @param read the ID that the proxy has assigned to it
      * @param after the highest unanswered sequence that was issued before it, or 0
      * @param timeoutMillis the time after which the leader may discard it
+     * @param epoch the sender's epoch at a time after the read began, or {@link #NO_EPOCH} [L4]
      */
-    record Read(UUID session, long read, long after, long timeoutMillis, Query query) implements Request {
+    record Read(UUID session, long read, long after, long timeoutMillis, Query query, long epoch) implements Request {
+        public static final long NO_EPOCH = 0;
+
+        public Read(UUID session, long read, long after, long timeoutMillis, Query query) {
+            this(session, read, after, timeoutMillis, query, NO_EPOCH);
+        }
+
+        public Read inEpoch(long current) {
+            return new Read(session, read, after, timeoutMillis, query, current);
+        }
+
         @Override
         public long bytes() {
             return OVERHEAD_BYTES + query.bytes();

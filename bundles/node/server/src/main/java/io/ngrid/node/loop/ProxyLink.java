@@ -143,7 +143,11 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
             local.add(() -> handleRequest(node.self(), request));
         } else {
             boolean batchable = request instanceof Request.Read && hasLevel(FeatureLevel.JOINED_READS);
-            requests.send(() -> ClientCodec.encode(request), batchable, () -> {});
+            ReplicatedGroup group = node.group();
+            Request sent = request instanceof Request.Read read && group != null && hasLevel(FeatureLevel.READ_EPOCHS)
+                    ? read.inEpoch(group.readEpoch())
+                    : request;
+            requests.send(() -> ClientCodec.encode(sent), batchable, () -> {});
         }
     }
 

@@ -41,6 +41,7 @@ final class ElectionDriver {
     private @Nullable Heartbeat lastHeartbeat;
     private long keepAliveDueNanos;
     private boolean resigned;
+    private long votedEpoch;
 
     ElectionDriver(
             Election core, GroupContext context, GroupState state, ReplicationDriver replication, Timekeeper time) {
@@ -137,7 +138,13 @@ final class ElectionDriver {
         resigned = true;
     }
 
+    /** The epoch of the latest vote since the start, even if it is not durable or announced yet. */
+    long votedEpoch() {
+        return votedEpoch;
+    }
+
     void persist(Vote vote) {
+        votedEpoch = Math.max(votedEpoch, vote.epoch());
         Configuration configuration = replication.configuration();
         // Older versions cannot read a vote that includes the candidate's storage ID.
         Vote durable = configuration.level() >= FeatureLevel.MEMBERS ? vote : new Vote(vote.epoch(), vote.votedFor());

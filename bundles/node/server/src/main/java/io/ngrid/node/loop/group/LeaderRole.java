@@ -136,6 +136,11 @@ final class LeaderRole implements LeaderRequests.Log {
     }
 
     @Override
+    public long readIndexFor(Member sender, long epoch) {
+        return context.rollbacks().rejects(sender) ? -1 : replication.core.readIndexFor(sender, epoch); // [M8]
+    }
+
+    @Override
     public boolean isKnownTo(Member follower, long index) {
         return replication.core.isKnownTo(follower, index);
     }

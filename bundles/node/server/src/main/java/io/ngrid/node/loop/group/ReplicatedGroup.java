@@ -185,6 +185,11 @@ public final class ReplicatedGroup {
         }
     }
 
+    /** An epoch above which this node has not voted [L4]. A degraded node confirms nothing [D1]. */
+    public long readEpoch() {
+        return state.degraded ? Request.Read.NO_EPOCH : Math.max(state.epoch, election.votedEpoch());
+    }
+
     /** Transfers leadership to the given voter or, if it is null, to the best candidate [E6]. */
     public void transferLeadership(@Nullable NodeId to, long now) {
         state.now = now;

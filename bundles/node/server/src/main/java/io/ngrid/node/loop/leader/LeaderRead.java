@@ -18,7 +18,7 @@ final class LeaderRead {
 
     final long expiresNanos;
 
-    /** Assigned by the leader, in arrival order. */
+    /** Assigned by {@link LinearizableReads}. */
     long number;
 
     /** Whether it has been answered. Sending a response can resume reads that an outer loop has yet to visit. */

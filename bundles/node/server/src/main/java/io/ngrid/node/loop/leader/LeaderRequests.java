@@ -53,6 +53,9 @@ public final class LeaderRequests {
         /** Requests confirmation of leadership for a range of reads that have already arrived. */
         void confirmReads(long firstRead, long lastRead);
 
+        /** The read index if the sender of a read confirms the leadership [L4]; otherwise a negative number. */
+        long readIndexFor(Member sender, long epoch);
+
         /** Whether a follower knows that an entry may be acknowledged, and so completes its own calls [R5]. */
         boolean isKnownTo(Member follower, long index);
 
@@ -169,7 +172,12 @@ public final class LeaderRequests {
 
     private void serve(Member from, Request request, long now) {
         if (request instanceof Request.Read read) {
-            reads.add(LeaderRead.of(from, read, now));
+            LeaderRead pending = LeaderRead.of(from, read, now);
+            pending.index = read.epoch() == Request.Read.NO_EPOCH ? -1 : log.readIndexFor(from, read.epoch());
+            reads.add(pending);
+            if (pending.index >= 0 && suspension == null) {
+                reads.tryServe(pending, state);
+            }
         } else {
             propose(from, request);
         }

@@ -36,6 +36,8 @@ final class LinearizableReads {
     private final Map<ReadId, Long> numbers = new HashMap<>();
     private long lastNumber;
     private long lastRequestedNumber;
+    /** Reads that are confirmed on arrival [L4] have negative numbers, so that no round includes them. */
+    private long lastConfirmedNumber;
 
     LinearizableReads(
             LeaderRequests.Log log,
@@ -52,8 +54,9 @@ final class LinearizableReads {
 
     /** Adds a read. It replaces an earlier attempt of the same read. */
     void add(LeaderRead pending) {
-        pending.number = ++lastNumber;
-        unconfirmed.put(pending.number, pending);
+        boolean isConfirmed = pending.index >= 0;
+        pending.number = isConfirmed ? --lastConfirmedNumber : ++lastNumber;
+        (isConfirmed ? confirmed : unconfirmed).put(pending.number, pending);
         if (pending.request instanceof Request.Read read) {
             Long previous = numbers.put(new ReadId(pending.from, read.read()), pending.number);
             LeaderRead replaced = previous == null ? null : removeNumber(previous);

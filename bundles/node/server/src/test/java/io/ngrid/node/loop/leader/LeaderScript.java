@@ -240,6 +240,11 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     }
 
     @Override
+    public long readIndexFor(Member sender, long epoch) {
+        return -1;
+    }
+
+    @Override
     public boolean isKnownTo(Member follower, long index) {
         return index <= followerKnownIndex;
     }
