@@ -11,7 +11,8 @@ import org.osgi.annotation.versioning.ProviderType;
  * <p>A holder whose process is paused can continue to run after its lease has expired. Only fencing protects against
  * that: see {@link HeldLock#holding} and {@link HeldLock#token}.
  *
- * <p>The lock belongs to the returned {@link HeldLock}, not to a thread. It is neither reentrant nor fair. If an
+ * <p>The lock belongs to the returned {@link HeldLock}, not to a thread. It is not reentrant. The waiting threads of one node
+ * get it in arrival order, and nodes take turns. An attempt that does not wait can take a free lock ahead of them. If an
  * acquisition throws, the caller does not hold the lock, and NGrid releases anything that the attempt may have
  * acquired. This interface is thread-safe.
  *

@@ -26,7 +26,7 @@ package io.ngrid.spi;
  * search</td></tr>
  *   <tr><td>11</td><td>the provenance of subscriptions; lost deliveries that cost no attempt; the outcomes of
  * the sends and commits of clients; policies, and dead letters that are sent or have expired</td></tr>
- *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a delay for the first retry; counters, held entries and schedules; reads that carry an epoch</td></tr>
+ *   <tr><td>12</td><td>atomic steps that have only expectations; pauses that cost no attempt; a limit on dead letters, and a delay for the first retry; counters, held entries and schedules; reads that carry an epoch; queues of the nodes that wait for a lock</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -149,6 +149,9 @@ public final class FeatureLevel {
 
     /** A voter's read carries its epoch, which can replace a heartbeat round. */
     public static final int READ_EPOCHS = 12;
+
+    /** The nodes that wait for a lock get it in turn. */
+    public static final int LOCK_QUEUES = 12;
 
     /** The highest level that this version supports. */
     public static final int LATEST = 12;

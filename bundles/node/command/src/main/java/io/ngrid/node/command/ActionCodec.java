@@ -78,7 +78,8 @@ public final class ActionCodec {
         BULK(80, FeatureLevel.DIAGNOSIS, ALONE),
         ADD(81, FeatureLevel.COORDINATION, ALONE),
         HOLD(82, FeatureLevel.COORDINATION, ALONE),
-        TOUCH(83, FeatureLevel.COORDINATION, ALONE);
+        TOUCH(83, FeatureLevel.COORDINATION, ALONE),
+        AWAIT_LOCK(84, FeatureLevel.LOCK_QUEUES, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -195,6 +196,7 @@ public final class ActionCodec {
             case RESTORE_KEYS ->
                 new RestoreAction.AddKeys(in.string(), items(in, key -> new SavedKey(key.uuid(), key.varint())));
             case ACQUIRE_LOCK -> new LockAction.Acquire(in.string(), in.uuid(), in.string(), in.varint());
+            case AWAIT_LOCK -> new LockAction.Await((LockAction.Acquire) read(Opcode.ACQUIRE_LOCK, in), in.bool());
             case RENEW_LOCK -> new LockAction.Renew(in.string(), in.varint(), in.varint());
             case RELEASE_LOCK -> new LockAction.Release(in.string(), in.varint());
             case CHECK_LOCK -> new LockAction.Check(in.string(), in.varint());

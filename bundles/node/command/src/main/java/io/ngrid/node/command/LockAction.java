@@ -3,7 +3,7 @@ package io.ngrid.node.command;
 import io.ngrid.node.command.ActionCodec.Opcode;
 import java.util.UUID;
 
-/** Actions on named locks [Q29]. A lock exists only while it is held, because all locks share one sequence of tokens. */
+/** Actions on named locks [Q29]. A lock exists only while it is held or awaited, because all locks share one sequence of tokens. */
 public sealed interface LockAction extends Action {
     long MIN_LEASE_NANOS = 1_000_000_000L;
     long MAX_LEASE_NANOS = DeliveryAction.MAX_LEASE_NANOS;
@@ -202,8 +202,43 @@ public sealed interface LockAction extends Action {
         }
     }
 
+    /**
+     * An attempt of a caller that waits [Q54]. Returns {@link Result.Locked}.
+     *
+     * @param stays whether the node keeps waiting after a refusal. Otherwise it leaves the lock's queue, and ignores a reservation
+     */
+    record Await(Acquire acquire, boolean stays) implements LockAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.AWAIT_LOCK;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            acquire.encodeFields(out);
+            out.bool(stays);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.locks().execute(this);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
+        Result execute(Await action);
+
         Result execute(Acquire action);
 
         Result execute(Renew action);

@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.lock.LockQueue;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +53,33 @@ final class LockExecution implements LockAction.Handler {
                         action.owner(),
                         action.leaseNanos(),
                         now + action.leaseNanos(),
-                        false)));
+                        false,
+                        current == null ? LockQueue.EMPTY : current.queue().without(execution.caller()))));
         return new Result.Locked(token, action.leaseNanos());
+    }
+
+    @Override
+    public Result execute(LockAction.Await action) {
+        String name = action.acquire().lock();
+        String node = execution.caller();
+        LockState lock = execution.heldLocks().get(name);
+        if (lock == null) {
+            return execute(action.acquire());
+        }
+        LockQueue queue =
+                action.stays() ? lock.queue().with(node) : lock.queue().without(node);
+        if (lock.isReleased() && action.stays()) {
+            if (!queue.isTurnOf(node) && now >= queue.reservedUntil()) {
+                queue = queue.without(queue.nodes().get(0)).reservedAt(now);
+            }
+            execution.store(execution.heldLocks().with(name, lock.with(queue)));
+            return queue.isTurnOf(node) ? execute(action.acquire()) : new Result.Locked(0, queue.reservedUntil() - now);
+        }
+        Result result = execute(action.acquire());
+        if (result instanceof Result.Locked refused && refused.token() == 0) {
+            execution.store(execution.heldLocks().with(name, lock.with(queue)));
+        }
+        return result;
     }
 
     @Override
@@ -73,7 +99,11 @@ final class LockExecution implements LockAction.Handler {
     public Result execute(LockAction.Release action) {
         LockState lock = held(action.lock(), action.token());
         if (lock != null) {
-            execution.store(execution.heldLocks().without(action.lock()));
+            Locks locks = execution.heldLocks();
+            execution.store(
+                    lock.queue().isEmpty()
+                            ? locks.without(action.lock())
+                            : locks.with(action.lock(), lock.releasedAt(now)));
         }
         return new Result.Flag(lock != null);
     }

@@ -10,6 +10,7 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.lock.LockState;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.Uninterruptibly;
@@ -31,6 +32,9 @@ final class Acquisition {
     /** How long to wait beyond the timeout of a call. Only a stuck event loop takes that long to complete it. */
     private static final long GRACE_NANOS = 5 * Waits.SECOND;
 
+    /** After this time, the successor of a local holder joins the cluster's queue, although its attempt will fail. */
+    private static final long SHORT_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final LockRuntime runtime;
     private final LockAction.Acquire action;
     private final BooleanSupplier cancelled;
@@ -41,6 +45,8 @@ final class Acquisition {
     private boolean uncertain;
 
     private long yieldNanos;
+    /** Null for a caller that takes a free lock without regard to other waiters. */
+    private LockTurns.@Nullable Turn turn;
 
     /** The time that the last request was sent, on the lease clock. */
     private long sentAt;
@@ -64,6 +70,31 @@ final class Acquisition {
         return this;
     }
 
+    /** Like {@link #run}, after the threads and nodes that have waited longer [Q54]. */
+    @Nullable
+    RenewedLock runInTurn(long waitNanos) throws InterruptedException {
+        if (waitNanos <= 0) {
+            return run(0);
+        }
+        long deadline = Waits.deadline(waitNanos);
+        LockTurns.Turn own = runtime.turns.join(action.lock());
+        RenewedLock granted = null;
+        try {
+            turn = own;
+            own.await(deadline, cancelled);
+            if (own.previousToken != 0) {
+                runtime.waiters.awaitEnd(
+                        action.lock(),
+                        own.previousToken,
+                        Waits.deadline(Math.min(SHORT_HOLD_NANOS, deadline - System.nanoTime())));
+            }
+            granted = run(deadline - System.nanoTime());
+            return granted;
+        } finally {
+            own.leave(granted == null ? 0 : granted.token());
+        }
+    }
+
     /** Returns null if the lock has another holder at the end of the wait. */
     @Nullable
     RenewedLock run(long waitNanos) throws InterruptedException {
@@ -81,9 +112,12 @@ final class Acquisition {
         Backoff backoff = new Backoff(FIRST_PAUSE_NANOS, Waits.SECOND);
         while (true) {
             checkAllowed();
+            boolean last = deadline - System.nanoTime() <= 0;
+            LockAction request = request(last);
+            LockState before = runtime.waiters.current(action.lock());
             Result.Locked locked;
             try {
-                locked = attempt();
+                locked = attempt(request);
             } catch (Outage outage) {
                 if (deadline - System.nanoTime() <= 0) {
                     throw outage.error;
@@ -93,13 +127,36 @@ final class Acquisition {
             }
             if (locked.token() != 0) {
                 return new RenewedLock(runtime, action.lock(), locked.token(), action.leaseNanos(), sentAt);
-            } else if (deadline - System.nanoTime() <= 0) {
+            } else if (last || (request instanceof LockAction.Acquire && deadline - System.nanoTime() <= 0)) {
                 return null;
             }
             long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
-            runtime.waiters.await(action.lock(), remaining, backoff.nextNanos(), deadline, cancelled);
+            runtime.waiters.await(
+                    action.lock(),
+                    lock -> !lock.equals(before) && isWorthTrying(request, lock),
+                    remaining,
+                    backoff.nextNanos(),
+                    deadline,
+                    cancelled);
             TimeUnit.NANOSECONDS.sleep(yieldNanos);
         }
+    }
+
+    /** The last attempt takes a reserved lock, because an empty result means that the lock has a holder. */
+    private LockAction request(boolean last) {
+        boolean queues =
+                turn != null && runtime.client.level() >= FeatureLevel.LOCK_QUEUES && (!last || turn.isAlone());
+        return queues ? new LockAction.Await(action, !last) : action;
+    }
+
+    /** A node that has missed its turn must join the queue again. */
+    private boolean isWorthTrying(LockAction request, LockState lock) {
+        if (request instanceof LockAction.Acquire) {
+            return lock.isReleased();
+        }
+        String node = runtime.node.value();
+        return !lock.queue().nodes().contains(node)
+                || (lock.isReleased() && lock.queue().isTurnOf(node));
     }
 
     private void checkAllowed() throws InterruptedException {
@@ -113,11 +170,11 @@ final class Acquisition {
     }
 
     /** Repeats a grant that arrives late, as after an election, because the caller would lose it almost at once. */
-    private Result.Locked attempt() throws InterruptedException, Outage {
+    private Result.Locked attempt(LockAction request) throws InterruptedException, Outage {
         long deadline = Waits.deadline(runtime.timeoutNanos);
         while (true) {
             sentAt = runtime.leaseClock.getAsLong();
-            Result.Locked locked = Failures.expect(Result.Locked.class, write());
+            Result.Locked locked = Failures.expect(Result.Locked.class, write(request));
             uncertain = locked.token() != 0;
             if (!uncertain || runtime.leaseClock.getAsLong() - sentAt < action.leaseNanos() / 2) {
                 return locked;
@@ -128,9 +185,9 @@ final class Acquisition {
         }
     }
 
-    private WriteResult write() throws InterruptedException, Outage {
+    private WriteResult write(LockAction request) throws InterruptedException, Outage {
         boolean interrupted = !interruptible && Thread.interrupted();
-        CompletableFuture<WriteResult> sent = runtime.client.write(action, runtime.timeoutNanos);
+        CompletableFuture<WriteResult> sent = runtime.client.write(request, runtime.timeoutNanos);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -16,6 +16,7 @@ final class LockRuntime {
     final long timeoutNanos;
     final ListenerThreads listenerThreads;
     final LockWaiters waiters;
+    final LockTurns turns = new LockTurns();
     final Releases releases;
 
     /** The singletons whose threads are alive. One whose {@code stop} hangs outlives its {@link LockScope}. */

@@ -108,6 +108,7 @@ public final class LockScope {
     synchronized List<RenewedLock> closeLocks() {
         locksClosed = true;
         runtime.waiters.wakeAll();
+        runtime.turns.wakeAll();
         return List.copyOf(held);
     }
 
@@ -167,7 +168,7 @@ public final class LockScope {
             }
             CompletableFuture<Boolean> ended = runtime.releases.track(); // a closing node must release a late grant
             try {
-                Optional<RenewedLock> granted = Optional.ofNullable(acquisition.run(waitNanos));
+                Optional<RenewedLock> granted = Optional.ofNullable(acquisition.runInTurn(waitNanos));
                 Optional<HeldLock> result = granted.map(lock -> lock); // nothing may fail once it is renewed
                 if (granted.isPresent()) {
                     writes.add();

@@ -1,5 +1,6 @@
 package io.ngrid.node.client.lock;
 
+import io.ngrid.node.state.lock.LockQueue;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,19 @@ final class LockWaiters {
         final String lock;
         volatile @Nullable LockState seen;
 
+        volatile long awaitedToken;
+
         Waiter(String lock) {
             this.lock = lock;
+        }
+
+        boolean hasNews(Locks locks) {
+            LockState current = locks.get(lock);
+            if (awaitedToken == 0) {
+                return !Objects.equals(current, seen);
+            }
+            return locks.lastToken() >= awaitedToken
+                    && (current == null || current.token() != awaitedToken || current.isReleased());
         }
     }
 
@@ -31,7 +44,7 @@ final class LockWaiters {
     void changed(Locks locks) {
         replica = locks;
         for (Waiter waiter : waiters) {
-            if (!Objects.equals(locks.get(waiter.lock), waiter.seen)) {
+            if (waiter.hasNews(locks)) {
                 LockSupport.unpark(waiter.thread);
             }
         }
@@ -48,19 +61,46 @@ final class LockWaiters {
         waiters.forEach(waiter -> LockSupport.unpark(waiter.thread));
     }
 
+    /** Waits until the replica shows the end of an acquisition, or until the deadline or an interrupt. */
+    void awaitEnd(String lock, long token, long deadline) {
+        Waiter waiter = new Waiter(lock);
+        waiter.awaitedToken = token;
+        waiters.add(waiter);
+        try {
+            while (!waiter.hasNews(replica) && deadline - System.nanoTime() > 0 && !waiter.thread.isInterrupted()) {
+                LockSupport.parkNanos(this, deadline - System.nanoTime());
+            }
+        } finally {
+            waiters.remove(waiter);
+        }
+    }
+
+    @Nullable
+    LockState current(String lock) {
+        return replica.get(lock);
+    }
+
     /**
      * Waits until a lock is probably free.
      *
      * @param remainingNanos the rest of the holder's lease, according to the cluster
      * @param pauseNanos how long to wait if the replica shows no holder: it may lag, or the lock may be free already
+     * @param worthTrying whether a state of the lock ends the wait
      */
-    void await(String lock, long remainingNanos, long pauseNanos, long deadline, BooleanSupplier cancelled)
+    void await(
+            String lock,
+            Predicate<LockState> worthTrying,
+            long remainingNanos,
+            long pauseNanos,
+            long deadline,
+            BooleanSupplier cancelled)
             throws InterruptedException {
         Waiter waiter = new Waiter(lock);
         waiters.add(waiter);
         try {
             LockState seen = replica.get(lock);
-            long due = Waits.deadline(seen == null ? Math.min(remainingNanos, pauseNanos) : remainingNanos);
+            long limit = seen == null ? pauseNanos : seen.isReleased() ? LockQueue.RESERVATION_NANOS : remainingNanos;
+            long due = Waits.deadline(Math.min(remainingNanos, limit));
             while (!cancelled.getAsBoolean()) {
                 waiter.seen = seen;
                 LockState current = replica.get(lock);
@@ -68,11 +108,12 @@ final class LockWaiters {
                 long nanos = Math.min(due - now, deadline - now);
                 if (Thread.interrupted()) {
                     throw new InterruptedException("interrupted while waiting for lock " + lock);
-                } else if (deadline - now <= 0 || (current == null && seen != null)) {
+                } else if (deadline - now <= 0 || (current == null ? seen != null : worthTrying.test(current))) {
                     return;
                 } else if (current != null && !current.equals(seen)) {
                     if (seen == null || current.token() != seen.token() || current.deadline() != seen.deadline()) {
-                        due = now + current.leaseNanos(); // a break changes the lock too, but starts no lease
+                        // A break or a new waiter changes the lock too, but starts no lease.
+                        due = now + (current.isReleased() ? LockQueue.RESERVATION_NANOS : current.leaseNanos());
                     }
                     seen = current;
                 } else if (nanos <= 0) {

@@ -2,6 +2,7 @@ package io.ngrid.node.state.checkpoint;
 
 import io.ngrid.node.command.Blocks;
 import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.state.lock.LockQueue;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
 import java.io.DataInput;
@@ -23,7 +24,11 @@ final class LockCodec {
                 block.string(lock.owner());
                 block.varint(lock.leaseNanos());
                 block.varint(lock.deadline());
-                if (lock.broken()) { // omitted otherwise, so that releases below level 10 can read the block
+                if (!lock.queue().isEmpty()) { // only from level 12
+                    block.bool(lock.broken());
+                    block.strings(lock.queue().nodes());
+                    block.varint(lock.queue().reservedUntil());
+                } else if (lock.broken()) { // omitted otherwise, so that releases below level 10 can read the block
                     block.bool(true);
                 }
             });
@@ -43,7 +48,8 @@ final class LockCodec {
                             block.string(),
                             block.varint(),
                             block.varint(),
-                            block.remaining() > 0 && block.bool()));
+                            block.remaining() > 0 && block.bool(),
+                            block.remaining() > 0 ? new LockQueue(block.strings(), block.varint()) : LockQueue.EMPTY));
             block.end();
         }
         return locks;

@@ -1,0 +1,39 @@
+package io.ngrid.node.state.lock;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that wait for a lock, in arrival order [Q54]. Immutable.
+ *
+ * @param reservedUntil for a released lock, the log time until which the other waiters leave it to the first
+ */
+public record LockQueue(List<String> nodes, long reservedUntil) {
+    public static final LockQueue EMPTY = new LockQueue(List.of(), 0);
+
+    /** The time for a node to notice its turn. A node that has died or stopped waiting delays the others by this much, once. */
+    public static final long RESERVATION_NANOS = 500_000_000L;
+
+    public boolean isEmpty() {
+        return nodes.isEmpty();
+    }
+
+    public boolean isTurnOf(String node) {
+        return nodes.isEmpty() || nodes.get(0).equals(node);
+    }
+
+    public LockQueue with(String node) {
+        return nodes.contains(node)
+                ? this
+                : new LockQueue(Stream.concat(nodes.stream(), Stream.of(node)).toList(), reservedUntil);
+    }
+
+    public LockQueue without(String node) {
+        List<String> rest = nodes.stream().filter(each -> !each.equals(node)).toList();
+        return rest.isEmpty() ? EMPTY : new LockQueue(rest, reservedUntil);
+    }
+
+    public LockQueue reservedAt(long now) {
+        return new LockQueue(nodes, now + RESERVATION_NANOS);
+    }
+}
