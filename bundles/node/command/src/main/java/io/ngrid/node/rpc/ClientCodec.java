@@ -32,7 +32,7 @@ public final class ClientCodec {
     private static final int INTEREST = 4;
     private static final int DECLINE = 5;
     private static final int BATCH = 6;
-    private static final int READ_IN_EPOCH = 14;
+    private static final int READ_IN_EPOCH = 15;
 
     private static final int OPENED = 1;
     private static final int EXECUTED = 2;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * The nodes that wait for a lock, in arrival order [Q54]. Immutable.
  *
- * @param reservedUntil for a released lock, the log time until which the other waiters leave it to the first
+ * @param reservedUntil the log time until which the other waiters leave a released lock to the first; 0 before its turn begins
  */
 public record LockQueue(List<String> nodes, long reservedUntil) {
     public static final LockQueue EMPTY = new LockQueue(List.of(), 0);
@@ -30,10 +30,11 @@ public record LockQueue(List<String> nodes, long reservedUntil) {
 
     public LockQueue without(String node) {
         List<String> rest = nodes.stream().filter(each -> !each.equals(node)).toList();
-        return rest.isEmpty() ? EMPTY : new LockQueue(rest, reservedUntil);
+        return new LockQueue(rest, isTurnOf(node) ? 0 : reservedUntil);
     }
 
+    /** A turn has only one reservation. Otherwise callers that do not wait could renew that of a dead node forever. */
     public LockQueue reservedAt(long now) {
-        return new LockQueue(nodes, now + RESERVATION_NANOS);
+        return reservedUntil != 0 ? this : new LockQueue(nodes, now + RESERVATION_NANOS);
     }
 }
