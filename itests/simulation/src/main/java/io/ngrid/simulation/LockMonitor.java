@@ -5,6 +5,7 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.LockQueue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
@@ -54,6 +55,8 @@ final class LockMonitor {
     void executed(Action action, Result result) {
         if (action instanceof LockAction.Acquire acquire && result instanceof Result.Locked locked) {
             acquired(acquire, locked.token());
+        } else if (action instanceof LockAction.Await wait && result instanceof Result.Locked locked) {
+            awaited(wait, locked);
         } else if (action instanceof LockAction.Renew renew && result instanceof Result.Flag flag) {
             renewed(renew, flag.value());
         } else if (action instanceof LockAction.Break request && result instanceof Result.Locked locked) {
@@ -67,6 +70,17 @@ final class LockMonitor {
             if (checkHolder(check, check.lock(), check.token(), outcome.verdict() == Result.Verdict.DONE)) {
                 writes++;
             }
+        }
+    }
+
+    /** A free lock is refused only to a caller that keeps waiting, and only for one reservation at a time [Q54]. */
+    private void awaited(LockAction.Await wait, Result.Locked locked) {
+        boolean reserved = locked.token() == 0
+                && wait.stays()
+                && locked.remainingNanos() > 0
+                && locked.remainingNanos() <= LockQueue.RESERVATION_NANOS;
+        if (!reserved) {
+            acquired(wait.acquire(), locked.token());
         }
     }
 

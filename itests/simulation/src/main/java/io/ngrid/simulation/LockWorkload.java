@@ -60,6 +60,8 @@ final class LockWorkload {
     /** A jump of the leader's monotonic clock shortens leases by any amount, and then only fencing protects. */
     private final boolean clocksJump;
 
+    private final boolean queues;
+
     private long acquisitions;
 
     LockWorkload(SimulatedCluster cluster, Plan plan, Recorder recorder, SplittableRandom random, Writer writer) {
@@ -67,6 +69,7 @@ final class LockWorkload {
         this.recorder = recorder;
         this.random = random;
         this.writer = writer;
+        this.queues = plan.seed() > Plan.LAST_SEED_WITHOUT_COORDINATION;
         this.clocksJump = plan.meanIntervals().containsKey(Fault.CLOCK_JUMP);
     }
 
@@ -98,12 +101,14 @@ final class LockWorkload {
         // Only a lease that is longer than the grace period [Q8] depends on log time across a change of leader.
         long lease = (random.nextInt(8) == 0 ? 8_000 : 1_000 + random.nextInt(500)) * MILLI;
         long sentAt = clock(node);
-        Action acquire = new LockAction.Acquire(LOCK, new UUID(0, ++acquisitions), node.toString(), lease);
-        writer.write(node, acquire).thenAccept(done -> {
-            if (done.result() instanceof Result.Locked locked && locked.token() != 0) {
-                granted(new Holder(node, locked.token(), lease, sentAt));
-            }
-        });
+        LockAction.Acquire acquire = new LockAction.Acquire(LOCK, new UUID(0, ++acquisitions), node.toString(), lease);
+        boolean waits = queues && node.client().level() >= FeatureLevel.LOCK_QUEUES && acquisitions % 7 != 0;
+        writer.write(node, waits ? new LockAction.Await(acquire, acquisitions % 5 != 0) : acquire)
+                .thenAccept(done -> {
+                    if (done.result() instanceof Result.Locked locked && locked.token() != 0) {
+                        granted(new Holder(node, locked.token(), lease, sentAt));
+                    }
+                });
     }
 
     /** A belief begins only here and never resumes, so any overlap is visible here. */

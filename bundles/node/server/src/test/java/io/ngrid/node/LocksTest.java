@@ -34,6 +34,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,7 +86,7 @@ class LocksTest {
         threads.add(thread);
         thread.start();
         await().atMost(Timeouts.HANG)
-                .until(() -> String.valueOf(LockSupport.getBlocker(thread)).contains("LockWaiters"));
+                .until(() -> String.valueOf(LockSupport.getBlocker(thread)).matches(".*Lock(Waiters|Turns).*"));
         return task;
     }
 
@@ -311,6 +312,11 @@ class LocksTest {
                 longer = new LockAction.Renew(renew.lock(), renew.token(), LONG.toNanos());
             } else if (action instanceof LockAction.Acquire acquire) {
                 longer = new LockAction.Acquire(acquire.lock(), acquire.holder(), "", LONG.toNanos());
+            } else if (action instanceof LockAction.Await wait) {
+                longer = new LockAction.Await(
+                        new LockAction.Acquire(
+                                wait.acquire().lock(), wait.acquire().holder(), "", LONG.toNanos()),
+                        wait.stays());
             }
             return client.write(longer, Timeouts.HANG.toNanos());
         });
@@ -340,11 +346,77 @@ class LocksTest {
     }
 
     @Test
+    void threadsAcquireInArrivalOrderAndOnlyTheFirstWrites() throws Exception {
+        NGridNode node = cluster(1).awaitReady().node(1);
+        DistributedLock lock = node.lock("a", LONG);
+        HeldLock first = lock.acquire();
+        List<Thread> threads = new ArrayList<>();
+        List<FutureTask<Long>> tokens = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            tokens.add(waiting(
+                    () -> {
+                        try (HeldLock held = lock.acquire()) {
+                            return held.token();
+                        }
+                    },
+                    threads));
+        }
+        assertThat(threads)
+                .filteredOn(
+                        thread -> String.valueOf(LockSupport.getBlocker(thread)).contains("LockWaiters"))
+                .isSubsetOf(threads.get(0));
+        assertThat(lock.tryAcquire(Duration.ofMillis(1))).isEmpty();
+        for (int interrupted : new int[] {4, 0}) {
+            threads.get(interrupted).interrupt();
+            assertThatThrownBy(tokens.remove(interrupted)::get).hasCauseInstanceOf(InterruptedException.class);
+        }
+
+        first.close();
+
+        long previous = first.token();
+        for (FutureTask<Long> token : tokens) {
+            assertThat(token.get()).isGreaterThan(previous);
+            previous = token.get();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void everyNodeGetsABusyLockAlsoAfterAWaitingNodeHasStopped() throws Exception {
+        TestCluster cluster = cluster(3).awaitReady();
+        HeldLock first = cluster.node(3).lock("a", LONG).acquire();
+        var unused = waiting(cluster.node(1).lock("a", LONG)::acquire, new ArrayList<>());
+        cluster.stop(1);
+        CountDownLatch unsatisfied = new CountDownLatch(6);
+        List<FutureTask<Integer>> counts = new ArrayList<>();
+        for (int number : new int[] {3, 3, 3, 3, 3, 2}) {
+            counts.add(waiting(
+                    () -> {
+                        int count = 0;
+                        while (unsatisfied.getCount() > 0) {
+                            cluster.node(number).lock("a", LONG).acquire().close();
+                            if (++count == 10) {
+                                unsatisfied.countDown();
+                            }
+                        }
+                        return count;
+                    },
+                    new ArrayList<>()));
+        }
+
+        first.close();
+
+        for (FutureTask<Integer> count : counts) {
+            assertThat(count.get()).isGreaterThanOrEqualTo(10);
+        }
+    }
+
+    @Test
     void aGrantThatArrivesAfterAnInterruptIsReleased() {
         NGridNode node = cluster(1).node(1);
         CompletableFuture<Boolean> deliver = new CompletableFuture<>();
         DistributedLock lock = intercepted(node, System::nanoTime, (action, write) -> {
-                    if (!(action instanceof LockAction.Acquire)) {
+                    if (!(action instanceof LockAction.Await)) {
                         return write.get();
                     }
                     Object response = write.get().join();

@@ -367,4 +367,26 @@ class LeaderTest {
                         new ReplicationEffect.ReadConfirmed(7, 5),
                         new ReplicationEffect.Releasable(5));
     }
+
+    @Test
+    void onlyAVoterInTheLeadersEpochConfirmsItsOwnRead() {
+        TestReplica leader = new TestReplica(1);
+        leader.connect(TWO);
+        leader.lead(2);
+        leader.flush();
+        assertThat(leader.core.readIndexFor(TWO, 2))
+                .as("before the no-op commits")
+                .isNegative();
+        leader.accept(TWO, 2, 2);
+        leader.handle(new ReplicationEvent.ReadRequested(1, 1));
+
+        assertThat(leader.core.readIndexFor(TWO, 2)).isEqualTo(2);
+        assertThat(leader.core.readIndexFor(TWO, 3)).isNegative();
+        assertThat(leader.core.readIndexFor(new Member(TWO.node(), THREE.storage()), 2))
+                .as("a replaced disk")
+                .isNegative();
+        assertThat(leader.handle(new ReplicationEvent.Echoed(TWO, 1)))
+                .as("another read still needs its round")
+                .containsExactly(new ReplicationEffect.ReadConfirmed(1, 2));
+    }
 }

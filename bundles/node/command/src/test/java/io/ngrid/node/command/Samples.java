@@ -151,7 +151,9 @@ public final class Samples {
     }
 
     private Action lock() {
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(7)) {
+            case 6 ->
+                new LockAction.Await(new LockAction.Acquire(text(), uuid(), text(), number()), random.nextBoolean());
             case 0 -> new LockAction.Acquire(text(), uuid(), text(), number());
             case 1 -> new LockAction.Renew(text(), number(), number());
             case 2 -> new LockAction.Release(text(), number());

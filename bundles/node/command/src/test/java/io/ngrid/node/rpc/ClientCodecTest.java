@@ -120,7 +120,8 @@ class ClientCodecTest {
                         samples.number(),
                         samples.action());
             case 2 ->
-                new Request.Read(samples.uuid(), samples.number(), samples.number(), samples.number(), samples.query());
+                new Request.Read(samples.uuid(), samples.number(), samples.number(), samples.number(), samples.query())
+                        .inEpoch(samples.below(3));
             case 3 -> new Request.Interest(samples.text(), samples.below(2) == 0, samples.below(100));
             case 4 -> {
                 UUID session = samples.uuid();
