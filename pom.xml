@@ -78,6 +78,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <camel.version>4.22.0</camel.version>
     <guava.testlib.version>33.7.2-jre</guava.testlib.version>
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9</asm.version>
@@ -689,6 +690,7 @@
         <module>bundles/examples/exactly-once</module>
         <module>bundles/examples/billing</module>
         <module>bundles/examples/plain-osgi</module>
+        <module>bundles/examples/coordination</module>
       </modules>
       <properties>
         <forkCount>${ngrid.test.slowForks}</forkCount>
@@ -708,6 +710,7 @@
         <module>bundles/examples/exactly-once</module>
         <module>bundles/examples/billing</module>
         <module>bundles/examples/plain-osgi</module>
+        <module>bundles/examples/coordination</module>
       </modules>
       <properties>
         <forkCount>${ngrid.test.slowForks}</forkCount>

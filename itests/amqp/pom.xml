@@ -18,7 +18,6 @@
     <activemq.version>6.2.8</activemq.version>
     <activemq5.version>5.19.2</activemq5.version>
     <artemis.version>2.57.0</artemis.version>
-    <camel.version>4.22.0</camel.version>
     <older-netty.version>4.1.130.Final</older-netty.version>
     <spring-boot.version>4.1.0</spring-boot.version>
     <!-- These tests spend much of their time waiting for timeouts. -->

@@ -1,0 +1,5 @@
+/** Examples of coordination through distributed maps. */
+@NullMarked
+package io.ngrid.examples.coordination;
+
+import org.jspecify.annotations.NullMarked;
