@@ -9,9 +9,10 @@ import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.MergedDeclarations;
 import io.ngrid.spi.settings.RefusedFiles;
+import java.util.Comparator;
 import java.util.Dictionary;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -38,13 +39,13 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
     static final String PID = "io.ngrid.schedule";
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleFiles.class);
 
-    private record Valid(Definition definition, String source) {}
+    private record Valid(String pid, Definition definition, String source) {}
 
     private final RefusedFiles refused;
 
-    // Guarded by this. The keys are the PIDs of the files.
-    private final Map<String, Valid> valid = new LinkedHashMap<>();
-    private final Map<String, Scheduler.Registration> running = new HashMap<>();
+    // Guarded by this.
+    private final Map<String, Valid> validByPid = new HashMap<>();
+    private final Map<Valid, Scheduler.Registration> running = new HashMap<>();
     private @Nullable NGridNode node;
 
     @Activate
@@ -60,7 +61,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
     synchronized void bindNode(NGridNode started) {
         stopAll();
         node = started;
-        startWaiting();
+        reconcile();
     }
 
     synchronized void unbindNode(NGridNode stopping) {
@@ -100,53 +101,68 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
             refuse(
                     pid,
                     e.getMessage()
-                            + (valid.containsKey(pid)
-                                    ? "; its previous settings remain in effect"
+                            + (validByPid.containsKey(pid)
+                                    ? "; its previous settings remain in effect until NGrid restarts"
                                     : "; the file is ignored"));
             return;
         }
         refused.accept(pid);
-        Valid previous = valid.put(pid, new Valid(definition, file.source()));
-        stop(pid, previous);
+        validByPid.put(pid, new Valid(pid, definition, file.source()));
+        reconcile();
     }
 
     @Override
     public synchronized void deleted(String pid) {
         refused.accept(pid);
         refused.accept(conflictId(pid));
-        stop(pid, valid.remove(pid));
+        validByPid.remove(pid);
+        reconcile();
     }
 
-    /** Ends the previous declaration of a file. The schedule is deleted only if no file has its name any more. */
-    private void stop(String pid, @Nullable Valid previous) {
-        Scheduler.Registration registration = running.remove(pid);
-        if (registration != null && previous != null) {
-            String name = previous.definition().name();
-            if (valid.values().stream()
-                    .anyMatch(each -> each.definition().name().equals(name))) {
-                registration.close();
-            } else {
+    /** Makes the node run the chosen files. A schedule is deleted only if no file has its name any more. */
+    private void reconcile() {
+        Map<String, Valid> chosen = chooseByName();
+        running.forEach((file, registration) -> {
+            Valid next = chosen.get(file.definition().name());
+            if (next == null) {
                 registration.deleteLater();
-            }
-        }
-        startWaiting();
-    }
-
-    /** Also retries the files whose names were in use. */
-    private void startWaiting() {
-        if (!(node instanceof Scheduler.Host host)) {
-            return;
-        }
-        valid.forEach((pid, file) -> {
-            try {
-                running.computeIfAbsent(pid, waiting -> host.scheduler().register(file.definition(), file.source()));
-                refused.accept(conflictId(pid));
-            } catch (ConfigurationException e) {
-                refuse(conflictId(pid), file.source() + " is ignored: " + e.getMessage());
-            } catch (NodeClosedException e) {
-                LOG.debug("{} waits for the next node", file.source());
+            } else if (!next.equals(file)) {
+                registration.close();
             }
         });
+        running.keySet().retainAll(new HashSet<>(chosen.values()));
+        if (node instanceof Scheduler.Host host) {
+            chosen.values().forEach(file -> start(file, host.scheduler()));
+        }
+    }
+
+    /** The choice must not depend on the order of delivery, or a restart would look like an edit. */
+    private Map<String, Valid> chooseByName() {
+        Map<String, Valid> chosen = new HashMap<>();
+        for (Valid file : validByPid.values().stream()
+                .sorted(Comparator.comparing(Valid::source))
+                .toList()) {
+            Valid first = chosen.putIfAbsent(file.definition().name(), file);
+            if (first != null) {
+                refuse(
+                        conflictId(file.pid()),
+                        file.source() + " is ignored: schedule "
+                                + file.definition().name() + " is already declared on this node by " + first.source()
+                                + "; remove one file, or choose another name");
+            }
+        }
+        return chosen;
+    }
+
+    private void start(Valid file, Scheduler scheduler) {
+        try {
+            running.computeIfAbsent(file, waiting -> scheduler.register(file.definition(), file.source()));
+            refused.accept(conflictId(file.pid()));
+        } catch (ConfigurationException e) {
+            refuse(conflictId(file.pid()), file.source() + " is ignored: " + e.getMessage());
+        } catch (NodeClosedException e) {
+            LOG.debug("{} waits for the next node", file.source());
+        }
     }
 
     /** A conflict of names ends independently of an invalid edit of the same file. */
