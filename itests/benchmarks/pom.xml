@@ -22,7 +22,9 @@
     <tape.version>2.0.0-beta1</tape.version>
     <mvstore.version>2.4.240</mvstore.version>
     <xchart.version>3.8.8</xchart.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <kafka.version>4.3.2</kafka.version>
+    <jetcd.version>0.8.5</jetcd.version>
+    <protobuf.version>3.25.5</protobuf.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <amqp-client.version>5.38.0</amqp-client.version>
     <!-- Required by Chronicle Queue on JDK 17. -->
@@ -164,16 +166,6 @@
       <version>${mvstore.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.jgroups</groupId>
-      <artifactId>jgroups-raft</artifactId>
-      <version>${jgroups-raft.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.hazelcast</groupId>
-      <artifactId>hazelcast</artifactId>
-      <version>${hazelcast.version}</version>
-    </dependency>
-    <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
       <version>${amqp-client.version}</version>
@@ -187,6 +179,43 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <!-- Only for the compiler. peers/pom.xml has the same versions, with everything that they need to run. -->
+    <dependency>
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast</artifactId>
+      <version>${hazelcast.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>${jetcd.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${protobuf.version}</version>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 

@@ -1,7 +1,7 @@
 package io.ngrid.benchmarks;
 
 import io.ngrid.benchmarks.Contender.Guarantee;
-import io.ngrid.benchmarks.peers.Contenders;
+import io.ngrid.benchmarks.stores.Contenders;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

@@ -8,9 +8,10 @@ import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.cluster.TopicsBench;
 import io.ngrid.benchmarks.everyday.EverydayBench;
-import io.ngrid.benchmarks.peers.Contenders;
+import io.ngrid.benchmarks.peers.PeersBench;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
+import io.ngrid.benchmarks.stores.Contenders;
 import io.ngrid.benchmarks.sustained.ManyQueuesBench;
 import io.ngrid.benchmarks.sustained.SustainedBench;
 import java.io.IOException;
@@ -34,6 +35,8 @@ public final class Bench {
                            [--sustained [--skip TEXT]... [--first MILLIS] [--rabbitmq DIR]]
                    bench everyday [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--karaf] [--fsync-delay]
+                   bench peers [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
+                           [--skip TEXT]... [--limit SECONDS] [--etcd FILE]
                    bench failover [--kills N] [--out DIR]
                    bench keys|topics|search [--quick] [--out DIR]
                    bench scale [--quick] [--only TEXT]... [--out DIR]
@@ -42,6 +45,8 @@ public final class Bench {
               cluster      compare a three-node cluster with other products, and measure how it scales
               everyday     JMS one message at a time, compared with ActiveMQ and Artemis, and the latency to an idle worker
                            and a map listener. Rounds take 500 ms (250 with --quick), and a run about six minutes
+              peers        compare maps with etcd and Hazelcast, and then queues with Kafka. Each of the two parts has a warm-up
+                           of 400000 ms and 9 rounds of 800 ms (30000, 3 and 400 with --quick). Needs Linux
               failover     measure how long callers wait after the leader is killed
               keys         compare offers and receives that use deduplication and ordering keys with plain ones
               topics       compare ten subscriptions, and a queue with mixed priorities, with a plain queue
@@ -68,6 +73,8 @@ public final class Bench {
               --skip TEXT  omits the peers and rows whose name contains TEXT; may be repeated
               --first MILLIS  how long to measure after a start or a hot upgrade (default 30000)
               --rabbitmq DIR  where RabbitMQ 4.2 is installed, such as a conda environment (default: on the PATH)
+              --limit SECONDS  shortens the warm-up and omits rounds, so that each part of peers ends in time (default 720)
+              --etcd FILE  the binary of etcd (default: on the PATH)
               --kills N    number of times the leader is killed (default 50)
               --out DIR    directory for results and temporary data; determines which disk is measured
                            (default itests/benchmarks/target/bench)""".formatted(String.join(", ", Settings.PARTS));
@@ -96,7 +103,8 @@ public final class Bench {
         long round = number(option(remaining, "--round"));
         int kills = (int) number(option(remaining, "--kills"));
         String command = String.join(" ", arguments);
-        boolean isPaced = remaining.contains("cluster") || remaining.contains("everyday");
+        boolean isPaced =
+                remaining.contains("cluster") || remaining.contains("everyday") || remaining.contains("peers");
         int rounds = isPaced ? (int) number(option(remaining, "--rounds")) : 0;
         long warmUp = isPaced ? number(option(remaining, "--warm-up")) : 0;
         UnaryOperator<Pace> adjusted = defaults -> {
@@ -115,6 +123,10 @@ public final class Bench {
         }
         if (remaining.remove("everyday")) {
             everyday(remaining, only, adjusted.apply(quick ? EverydayBench.QUICK : EverydayBench.FULL), out, command);
+            return;
+        }
+        if (remaining.remove("peers")) {
+            peers(remaining, only, adjusted.apply(quick ? PeersBench.QUICK : PeersBench.FULL), out, command);
             return;
         }
         if (remaining.equals(List.of("keys"))) {
@@ -204,6 +216,24 @@ public final class Bench {
         EverydayBench bench;
         try {
             bench = new EverydayBench(only, pace, karaf, delayed ? CLOUD_FSYNC_DELAY : Duration.ZERO, out);
+        } catch (IllegalArgumentException e) {
+            throw usageError("bench: " + e.getMessage());
+        }
+        bench.run(command);
+    }
+
+    private static void peers(List<String> remaining, List<String> only, Pace pace, Path out, String command)
+            throws Exception {
+        List<String> skip = options(remaining, "--skip");
+        long seconds = number(option(remaining, "--limit"));
+        Duration limit = seconds == 0 ? PeersBench.LIMIT : Duration.ofSeconds(seconds);
+        String etcd = option(remaining, "--etcd");
+        if (!remaining.isEmpty()) {
+            throw usageError(USAGE);
+        }
+        PeersBench bench;
+        try {
+            bench = new PeersBench(only, skip, pace, limit, etcd == null ? "etcd" : etcd, out);
         } catch (IllegalArgumentException e) {
             throw usageError("bench: " + e.getMessage());
         }

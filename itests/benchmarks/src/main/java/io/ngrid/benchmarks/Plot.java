@@ -3,8 +3,10 @@ package io.ngrid.benchmarks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.knowm.xchart.CategoryChart;
 import org.knowm.xchart.CategoryChartBuilder;
@@ -27,6 +29,13 @@ public final class Plot {
      */
     public static <C> void write(String title, String unit, Map<String, Rounds<C>> cases, Path file)
             throws IOException {
+        write(title, unit, cases, Object::toString, file);
+    }
+
+    /** Draws the same chart with other texts in the legend. */
+    public static <C> void write(
+            String title, String unit, Map<String, Rounds<C>> cases, Function<C, String> legend, Path file)
+            throws IOException {
         CategoryChart chart = new CategoryChartBuilder()
                 .width(1500)
                 .height(700)
@@ -35,13 +44,17 @@ public final class Plot {
                 .yAxisTitle(unit)
                 .build();
         chart.getStyler().setYAxisLogarithmic(true);
+        chart.getStyler().setYAxisDecimalPattern("#,##0.###");
         chart.getStyler().setXAxisLabelRotation(30);
         chart.getStyler().setLegendPosition(LegendPosition.OutsideE);
         chart.getStyler().setAvailableSpaceFill(0.9);
         List<String> names = List.copyOf(cases.keySet());
+        // Those that the last case lacks come first, so that their missing bars leave no gap within a group.
+        List<C> last = cases.values().stream().map(Rounds::contenders).reduce(List.of(), (earlier, later) -> later);
         List<C> contenders = cases.values().stream()
                 .flatMap(r -> r.contenders().stream())
                 .distinct()
+                .sorted(Comparator.comparing(last::contains))
                 .toList();
         double min = cases.values().stream()
                 .flatMap(r -> r.contenders().stream().map(r::median))
@@ -54,7 +67,7 @@ public final class Plot {
                 double median = rounds.median(contender);
                 values.add(Double.isNaN(median) ? null : Double.valueOf(median));
             });
-            chart.addSeries(contender.toString(), names, values);
+            chart.addSeries(legend.apply(contender), names, values);
         }
         VectorGraphicsEncoder.saveVectorGraphic(chart, file.toString(), VectorGraphicsFormat.SVG);
     }

@@ -42,6 +42,17 @@ public final class Rounds<C> {
 
     /** The median of the per-round ratios to the named contender, or NaN if that was not measured. */
     public double ratio(C contender, String to) {
+        return median(sortedRatios(contender, to));
+    }
+
+    /** Formats {@link #ratio} with the lowest and highest ratio of a round. Both contenders must have a measurement. */
+    public String ratioWithRange(C contender, String to) {
+        double[] ratios = sortedRatios(contender, to);
+        return Table.number(median(ratios)) + " (" + Table.number(ratios[0]) + " to "
+                + Table.number(ratios[ratios.length - 1]) + ")";
+    }
+
+    private double[] sortedRatios(C contender, String to) {
         List<Double> own = samples.getOrDefault(contender, List.of());
         List<Double> other = samples.entrySet().stream()
                 .filter(e -> e.getKey().toString().equals(to))
@@ -52,7 +63,8 @@ public final class Rounds<C> {
         for (int i = 0; i < ratios.length; i++) {
             ratios[i] = own.get(i) / other.get(i);
         }
-        return median(ratios);
+        Arrays.sort(ratios);
+        return ratios;
     }
 
     private static double median(double[] values) {

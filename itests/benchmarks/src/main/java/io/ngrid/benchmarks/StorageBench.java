@@ -2,7 +2,7 @@ package io.ngrid.benchmarks;
 
 import io.ngrid.benchmarks.Bodies.Verifier;
 import io.ngrid.benchmarks.Load.Outcome;
-import io.ngrid.benchmarks.peers.Contenders;
+import io.ngrid.benchmarks.stores.Contenders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

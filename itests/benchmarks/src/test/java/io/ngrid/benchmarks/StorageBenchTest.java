@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.benchmarks.Contender.Guarantee;
-import io.ngrid.benchmarks.peers.Contenders;
+import io.ngrid.benchmarks.stores.Contenders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

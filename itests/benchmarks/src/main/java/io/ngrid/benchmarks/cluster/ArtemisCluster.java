@@ -2,7 +2,7 @@ package io.ngrid.benchmarks.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.benchmarks.peers.ArtemisStore;
+import io.ngrid.benchmarks.stores.ArtemisStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -58,16 +58,18 @@ public final class ChildJvm implements AutoCloseable {
 
     /** The command for a JVM with this JVM's class path, preceded by {@code jars}. */
     public static ProcessBuilder java(Class<?> main, List<String> options, List<Path> jars, String... arguments) {
+        String first = jars.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining());
+        String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", ""));
+        return java(main, options, first + own, arguments);
+    }
+
+    /** The command for a JVM with the given class path. */
+    public static ProcessBuilder java(Class<?> main, List<String> options, String classPath, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPENS);
         command.addAll(options);
-        command.addAll(List.of(
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-                "-cp",
-                jars.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining())
-                        + System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", "")),
-                main.getName()));
+        command.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", classPath, main.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
     }
@@ -84,6 +86,13 @@ public final class ChildJvm implements AutoCloseable {
     /** The process, for its resource usage. */
     public ProcessHandle handle() {
         return process.toHandle();
+    }
+
+    /** Fails with the error log of the process if it has exited. */
+    public void requireAlive() {
+        if (!process.isAlive()) {
+            throw failed("run", null);
+        }
     }
 
     /** Sends a command and waits for its one-line reply. */

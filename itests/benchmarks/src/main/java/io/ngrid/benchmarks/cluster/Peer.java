@@ -23,14 +23,10 @@ public enum Peer {
             (directory, ports) -> NGridCluster.with(directory, ports, all -> all.durability(Durability.OS))),
     /** Like {@link #NGRID}, with the jars of that release. */
     NGRID_RELEASE("release 1.5.0", NGridCluster::new),
-    /** Acknowledges once two of three nodes have synced their log. */
-    JGROUPS_RAFT("JGroups-RAFT, fsync", JGroupsCluster::new),
     /** Acknowledges once a write is on the primary's disk and in the backup's memory. */
     ARTEMIS("Artemis, replicated pair", ArtemisCluster::new),
     /** Waits for two of three disks, but has no elections, state, sessions or recovery. */
-    BARE("bare log", BareCluster::new),
-    /** Uses no disk: a write is in the memory of two of the three nodes. */
-    HAZELCAST("Hazelcast, in memory", HazelcastCluster::new);
+    BARE("bare log", BareCluster::new);
 
     private static final Path RELEASE_JARS = Path.of("itests/processes/src/test/resources/level-10-8116bad9/jars");
 

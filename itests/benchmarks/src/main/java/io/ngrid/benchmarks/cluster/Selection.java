@@ -53,6 +53,23 @@ public record Selection(List<Peer> peers, List<Workload> works, List<Growth> gro
         return Arrays.stream(all).filter(isNamed(only)).toList();
     }
 
+    /** The candidates that match, or all if none does. */
+    public static <T> List<T> namedOrAll(List<T> all, List<String> only) {
+        List<T> named = all.stream().filter(isNamed(only)).toList();
+        return named.isEmpty() ? all : named;
+    }
+
+    /** Throws an {@link IllegalArgumentException} that lists the names, if a text matches none of them. */
+    public static void requireMatches(List<?> names, List<String> only, List<String> skip) {
+        for (String text : Stream.concat(only.stream(), skip.stream()).toList()) {
+            if (names.stream().noneMatch(isNamed(List.of(text)))) {
+                throw new IllegalArgumentException("nothing matches '" + text + "'; available:\n  "
+                        + String.join(
+                                "\n  ", names.stream().map(Object::toString).toList()));
+            }
+        }
+    }
+
     /** Matches whatever has one of the texts in its name, ignoring case. */
     public static Predicate<Object> isNamed(List<String> only) {
         return candidate -> only.stream()

@@ -1,4 +1,4 @@
-/** Adapters that implement {@link io.ngrid.benchmarks.Store} for each store under test. */
+/** Compares maps and queues with etcd, Hazelcast and Kafka, with a process per node. */
 @NullMarked
 package io.ngrid.benchmarks.peers;
 

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The processes of one system. The application runs in the client's JVM if there is one, or else in the first node's. */
 public abstract class Nodes implements AutoCloseable {
-    static final int COUNT = 3;
+    protected static final int COUNT = 3;
     static final String QUEUE = "bench";
     protected static final int HEAP_MIB = 1_024;
-    static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    protected static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     private final Path directory;
     private final List<ChildJvm> jvms = new ArrayList<>();
@@ -96,9 +96,13 @@ public abstract class Nodes implements AutoCloseable {
 
     /** Starts the application in a process of its own. */
     final void startClient(String kind, int port) throws IOException {
-        client = new ChildJvm(
-                NodeMain.class, options("client", HEAP_MIB), directory.resolve("client"), kind, "" + port, QUEUE);
-        client.awaitReady();
+        startClient(ChildJvm.java(NodeMain.class, options("client", HEAP_MIB), List.of(), kind, "" + port, QUEUE));
+    }
+
+    /** Starts any client that executes commands, and waits until it is ready. */
+    protected final ChildJvm startClient(ProcessBuilder command) throws IOException {
+        client = new ChildJvm("client", command, directory.resolve("client"));
+        return client.awaitReady();
     }
 
     private List<ChildJvm> clientAndNodes() {

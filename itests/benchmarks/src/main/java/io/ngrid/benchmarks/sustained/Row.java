@@ -67,8 +67,8 @@ record Row(String name, Phase phase, boolean isLatency, List<Contender> contende
             backlog("backlog: poll, 1 thread", Drain.POLL),
             backlog("backlog: batches of 100", Drain.BATCHES),
             backlog("backlog: prefetching worker", Drain.PREFETCHING_WORKER),
-            first("after a start: p99 at 1,000/s", Phase.STARTED, true, Setup.NGRID, Setup.RABBITMQ),
-            first("after a start: throughput", Phase.STARTED, false, Setup.NGRID, Setup.RABBITMQ));
+            first("after a start: p99 at 1,000/s", Phase.STARTED, true, Setup.NGRID, Setup.SINGLE, Setup.RABBITMQ),
+            first("after a start: throughput", Phase.STARTED, false, Setup.NGRID, Setup.SINGLE, Setup.RABBITMQ));
 
     /** The state of the clusters. Rows that are not warm have a single round. */
     enum Phase {

@@ -7,6 +7,7 @@ import java.util.Locale;
 /** The clusters that the rows need. */
 enum Setup {
     NGRID,
+    SINGLE,
     KARAF,
     SMALL_HEAP,
     NGRID_DELAYED,
@@ -29,6 +30,7 @@ enum Setup {
     String system() {
         return switch (this) {
             case NGRID, KARAF, SMALL_HEAP, NGRID_DELAYED, NGRID_JMS -> "NGrid";
+            case SINGLE -> "NGrid on one node";
             case RELEASE, RELEASE_SMALL_HEAP, RELEASE_DELAYED, RELEASE_JMS -> Peer.NGRID_RELEASE.toString();
             case ARTEMIS_JMS -> "Artemis";
             case RABBITMQ, RABBITMQ_LARGE, RABBITMQ_DELAYED, RABBITMQ_JMS -> "RabbitMQ";
@@ -38,7 +40,7 @@ enum Setup {
     }
 
     boolean isNGrid() {
-        return system().equals(NGRID.system());
+        return this == SINGLE || system().equals(NGRID.system());
     }
 
     boolean isRelease() {
@@ -87,6 +89,7 @@ enum Setup {
                     RELEASE_SMALL_HEAP,
                     RELEASE_DELAYED,
                     RELEASE_JMS -> new NGridProcesses(directory, this);
+            case SINGLE -> new NGridProcesses(directory, 1);
             case KARAF -> new KarafProcesses(directory);
             case ARTEMIS_JMS -> new ArtemisProcesses(directory, true);
             case RABBITMQ, RABBITMQ_LARGE, RABBITMQ_DELAYED, RABBITMQ_JMS -> new RabbitProcesses(directory, this);

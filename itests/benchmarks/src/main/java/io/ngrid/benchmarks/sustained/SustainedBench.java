@@ -69,18 +69,12 @@ public final class SustainedBench {
         List<String> systems =
                 Arrays.stream(Setup.values()).map(Setup::system).distinct().toList();
         List<?> names = Stream.concat(systems.stream(), Row.ALL.stream()).toList();
-        for (String text : Stream.concat(only.stream(), skip.stream()).toList()) {
-            if (names.stream().noneMatch(Selection.isNamed(List.of(text)))) {
-                throw new IllegalArgumentException("nothing matches '" + text + "'; available:\n  "
-                        + String.join(
-                                "\n  ", names.stream().map(Object::toString).toList()));
-            }
-        }
-        List<String> peers = namedOrAll(systems, only);
+        Selection.requireMatches(names, only, skip);
+        List<String> peers = Selection.namedOrAll(systems, only);
         Predicate<Object> kept = Selection.isNamed(skip).negate();
         Predicate<Setup> selected =
                 setup -> setup.isNGrid() || (peers.contains(setup.system()) && kept.test(setup.system()));
-        this.rows = namedOrAll(Row.ALL, only).stream()
+        this.rows = Selection.namedOrAll(Row.ALL, only).stream()
                 .filter(kept)
                 .map(row -> row.with(selected))
                 .toList();
@@ -88,11 +82,6 @@ public final class SustainedBench {
         this.firstMillis = firstMillis;
         this.out = out;
         rows.forEach(row -> row.setups().forEach(Setup::requireInstalled));
-    }
-
-    private static <T> List<T> namedOrAll(List<T> all, List<String> only) {
-        List<T> named = all.stream().filter(Selection.isNamed(only)).toList();
-        return named.isEmpty() ? all : named;
     }
 
     /**

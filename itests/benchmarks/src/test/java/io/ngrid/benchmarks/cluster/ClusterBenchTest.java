@@ -20,14 +20,14 @@ class ClusterBenchTest {
     @Test
     void measuresProductsSideBySide() throws Exception {
         Selection selection = new Selection(
-                List.of(Peer.NGRID, Peer.JGROUPS_RAFT, Peer.ARTEMIS),
+                List.of(Peer.NGRID, Peer.ARTEMIS),
                 List.of(Workload.OFFER_16, Workload.GET_16, Workload.PACED),
                 List.of());
         new ClusterBench(selection, SHORT, directory).run("smoke");
         assertThat(directory.resolve("cluster.txt"))
                 .content()
                 .contains(
-                        "| JGroups-RAFT, fsync |",
+                        "| Artemis, replicated pair |",
                         "| offer, 16 threads, 100 B ",
                         "| processors busy |",
                         "| fsync of 4 KiB ");
@@ -36,7 +36,7 @@ class ClusterBenchTest {
         assertThat(Files.readAllLines(directory.resolve("cluster.csv")))
                 .as(
                         "a header and one line per round; only one product supports reads, and two rows are the machine baseline")
-                .hasSize(1 + 2 * (3 + 1 + 3) + 3 * 2 * 2);
+                .hasSize(1 + 2 * (2 + 1 + 2) + 3 * 2 * 2);
         assertThat(directory.resolve("clusters")).doesNotExist();
     }
 
@@ -65,9 +65,7 @@ class ClusterBenchTest {
                         List.of()));
         assertThat(Selection.of(List.of("growth")))
                 .isEqualTo(new Selection(
-                        List.of(Peer.NGRID, Peer.JGROUPS_RAFT, Peer.ARTEMIS, Peer.BARE, Peer.HAZELCAST),
-                        List.of(),
-                        List.of(Growth.values())));
+                        List.of(Peer.NGRID, Peer.ARTEMIS, Peer.BARE), List.of(), List.of(Growth.values())));
         Selection one = Selection.of(List.of("bare"));
         assertThat(one.works()).containsExactly(Workload.values());
         assertThat(one.peers()).containsExactly(Peer.NGRID, Peer.BARE);

@@ -47,7 +47,7 @@ class SustainedBenchTest {
         assertThat(directory.resolve("sustained.svg")).content().contains("<svg");
         assertThat(Files.readAllLines(directory.resolve("sustained.csv")))
                 .as("a header and one line per contender of each row")
-                .hasSize(1 + 3 + 1 + 2 + 1 + 3 + 2 + 4 + 1);
+                .hasSize(1 + 3 + 1 + 2 + 1 + 3 + 2 + 4 + 2);
         assertThat(directory.resolve("sustained")).doesNotExist();
     }
 

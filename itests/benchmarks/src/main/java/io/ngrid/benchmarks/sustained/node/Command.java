@@ -6,7 +6,7 @@ public enum Command {
     COMPILED,
     /** NGrid: replies with the leader's ID, or with the reason why the node is not healthy. */
     LEADER,
-    /** NGrid: replies with the applied index and the state hash. */
+    /** NGrid: replies with the applied index and the state hash. etcd, Hazelcast and Kafka: with their version and health. */
     STATE,
     /** NGrid: replies with the number of checkpoints so far. */
     CHECKPOINTS,

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A queue of one system, as an application sees it. Thread-safe. Only offers are mandatory. */
-interface Endpoint {
+public interface Endpoint {
     /** Appends an element. The future completes once the system has confirmed it. */
     CompletableFuture<?> offerAsync(byte[] element) throws Exception;
 

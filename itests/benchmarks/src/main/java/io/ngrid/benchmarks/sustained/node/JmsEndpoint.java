@@ -3,14 +3,17 @@ package io.ngrid.benchmarks.sustained.node;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import java.util.Deque;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -20,25 +23,50 @@ import org.apache.qpid.jms.JmsConnectionFactory;
  * A queue of any AMQP 1.0 broker, used through Qpid JMS. Only the port and the address depend on the broker. The producer
  * and the consumer have separate connections, so that flow control of the one does not block the other.
  */
-final class JmsEndpoint implements Endpoint {
+public final class JmsEndpoint implements Endpoint {
     private static final long LEFTOVER_MILLIS = 50;
 
     private final Connection consumers;
+    private final Connection producers;
     private final Session sending;
     private final MessageProducer producer;
     private final Queue queue;
+    private final Deque<Sender> idleSenders = new ConcurrentLinkedDeque<>();
+
+    private record Sender(Session session, MessageProducer producer) {}
 
     JmsEndpoint(int port, String address) throws JMSException {
-        JmsConnectionFactory factory = new JmsConnectionFactory(
-                NodeMain.GUEST,
-                NodeMain.GUEST,
-                "amqp://127.0.0.1:" + port + "?jms.prefetchPolicy.all=" + Application.PREFETCH);
+        this(
+                new JmsConnectionFactory(
+                        NodeMain.GUEST,
+                        NodeMain.GUEST,
+                        "amqp://127.0.0.1:" + port + "?jms.prefetchPolicy.all=" + Application.PREFETCH),
+                address);
+    }
+
+    /** Connects with the options of the factory. */
+    public JmsEndpoint(ConnectionFactory factory, String address) throws JMSException {
         consumers = factory.createConnection();
         consumers.start();
-        sending = factory.createConnection().createSession();
+        producers = factory.createConnection();
+        sending = producers.createSession();
         queue = sending.createQueue(address);
         producer = sending.createProducer(queue);
         producer.setDeliveryMode(DeliveryMode.PERSISTENT);
+    }
+
+    /** Concurrent calls use separate sessions of one connection. */
+    @Override
+    public void offer(byte[] element) throws JMSException {
+        Sender sender = idleSenders.poll();
+        if (sender == null) {
+            Session session = producers.createSession();
+            sender = new Sender(session, session.createProducer(queue));
+        }
+        BytesMessage message = sender.session().createBytesMessage();
+        message.writeBytes(element);
+        sender.producer().send(message);
+        idleSenders.push(sender);
     }
 
     @Override

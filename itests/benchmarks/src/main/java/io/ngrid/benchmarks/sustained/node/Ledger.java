@@ -7,8 +7,10 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers the elements of a queue, and verifies that none is consumed twice or altered. Thread-safe. */
-final class Ledger {
-    static final int SMALL = 1 << 10;
+public final class Ledger {
+    /** The usual size of an element in bytes. */
+    public static final int SMALL = 1 << 10;
+
     static final int LARGE = 64 << 10;
 
     private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES;
@@ -19,12 +21,13 @@ final class Ledger {
     private int consumed;
     private @Nullable String problem;
 
-    Ledger() {
+    /** Creates an empty ledger. */
+    public Ledger() {
         new Random(1).nextBytes(content); // incompressible
     }
 
     /** Creates the next element, with the time from which its latency counts. */
-    byte[] create(int bytes, long dueNanos) {
+    public byte[] create(int bytes, long dueNanos) {
         byte[] element = Arrays.copyOf(content, bytes);
         ByteBuffer.wrap(element).putInt(nextNumber()).putLong(dueNanos);
         return element;
@@ -53,6 +56,15 @@ final class Ledger {
         }
     }
 
+    /** Records a consumed element, which must be the oldest remaining one. */
+    public synchronized void consumeInOrder(byte[] element) {
+        int number = ByteBuffer.wrap(element).getInt();
+        if (number != consumed) {
+            problem = "element " + number + " was consumed out of order";
+        }
+        consume(element);
+    }
+
     synchronized int consumed() {
         return consumed;
     }
@@ -62,7 +74,7 @@ final class Ledger {
      *
      * @throws IllegalStateException if a wrong element was consumed
      */
-    synchronized int remaining() {
+    public synchronized int remaining() {
         if (problem != null) {
             throw new IllegalStateException(problem);
         }

@@ -39,7 +39,7 @@ public final class NodeMain {
         CommandLoop loop = new CommandLoop();
         loop.run(
                 switch (arguments[0]) {
-                    case "ngrid" -> ngrid(arguments);
+                    case "ngrid" -> commands(startNode(arguments));
                     case "bare" -> bare(arguments);
                     case "rabbitmq" -> {
                         RabbitEndpoint queue = new RabbitEndpoint(Integer.parseInt(arguments[1]), arguments[2]);
@@ -63,28 +63,33 @@ public final class NodeMain {
         System.exit(0); // the data is discarded, so nothing needs closing
     }
 
-    private static Commands ngrid(String[] arguments) {
-        NGridNode node = NGridNodes.start(NGridConfig.builder()
+    /** Starts an NGrid node from the arguments of {@link #main}. */
+    public static NGridNode startNode(String[] arguments) {
+        return NGridNodes.start(NGridConfig.builder()
                 .nodeId(arguments[1])
                 .dataDirectory(Path.of(arguments[2]))
                 .host(arguments[3])
                 .port(Integer.parseInt(arguments[4]))
                 .peers(arguments[5].split(","))
                 .build());
+    }
+
+    /** Opens a queue of bytes. */
+    public static Endpoint endpoint(NGridNode node, String name) {
+        DistributedQueue<byte[]> queue = node.queue(name, Codecs.bytes());
+        return new NGridEndpoint(queue, (settings, listener) -> QueueConsumer.start(queue, settings, listener));
+    }
+
+    /** Executes {@link Command}s on an NGrid node. */
+    public static CommandLoop.Handler commands(NGridNode node) {
         NodeMonitor monitor = new NodeMonitor((NodeView) node);
         Stamps stamps = new Stamps(node);
-        return new Commands(
-                name -> {
-                    DistributedQueue<byte[]> queue = node.queue(name, Codecs.bytes());
-                    return new NGridEndpoint(
-                            queue, (settings, listener) -> QueueConsumer.start(queue, settings, listener));
-                },
-                command -> switch (command) {
-                    case SERVE_AMQP -> String.valueOf(serveAmqp(node));
-                    case START_WORKER, START_LISTENER, STOP_RECEIVER, OFFER_STAMPED, PUT_STAMPED, AWAIT_STAMPED ->
-                        stamps.execute(command);
-                    default -> monitor.apply(command);
-                });
+        return new Commands(name -> endpoint(node, name), command -> switch (command) {
+            case SERVE_AMQP -> String.valueOf(serveAmqp(node));
+            case START_WORKER, START_LISTENER, STOP_RECEIVER, OFFER_STAMPED, PUT_STAMPED, AWAIT_STAMPED ->
+                stamps.execute(command);
+            default -> monitor.apply(command);
+        });
     }
 
     private static int serveAmqp(NGridNode node) {

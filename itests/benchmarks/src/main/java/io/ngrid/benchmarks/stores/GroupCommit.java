@@ -1,4 +1,4 @@
-package io.ngrid.benchmarks.peers;
+package io.ngrid.benchmarks.stores;
 
 import java.util.ArrayList;
 import java.util.List;

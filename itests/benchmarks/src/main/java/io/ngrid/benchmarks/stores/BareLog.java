@@ -1,4 +1,4 @@
-package io.ngrid.benchmarks.peers;
+package io.ngrid.benchmarks.stores;
 
 import io.ngrid.benchmarks.Store;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.ngrid.benchmarks.peers;
+package io.ngrid.benchmarks.stores;
 
 import com.squareup.tape2.QueueFile;
 import io.ngrid.benchmarks.Store;

@@ -1,0 +1,118 @@
+package io.ngrid.benchmarks.peers;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.benchmarks.cluster.ChildJvm;
+import io.ngrid.benchmarks.sustained.Nodes;
+import io.ngrid.benchmarks.sustained.node.Command;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The processes of another product. Its JVMs have a separate class path, without NGrid and its Netty. */
+abstract class PeerProcesses extends Nodes {
+    static final String LOOPBACK = "127.0.0.1:";
+
+    private static final Path JARS = Path.of("itests/benchmarks/target/peers-classpath");
+
+    /** Runs a command, and kills it when its input closes, so that it never outlives the benchmark. */
+    private static final String UNTIL_END_OF_INPUT = "exec 3<&0 >&2; (read -r line <&3; kill -9 $$) & exec \"$@\"";
+
+    private String initialState = "";
+
+    PeerProcesses(Path directory) {
+        super(directory);
+    }
+
+    /** Starts the three servers, and then the client if the application does not run in the last server. */
+    abstract void launch() throws IOException;
+
+    @Override
+    public final void start() throws Exception {
+        launch();
+        FutureTask<String> ready =
+                new FutureTask<>(() -> application().awaitReady().ask(Command.STATE.name()));
+        new Thread(ready, "start").start();
+        await().atMost(START_TIMEOUT).until(() -> {
+            jvms().forEach(ChildJvm::requireAlive);
+            return ready.isDone();
+        });
+        initialState = ready.get();
+    }
+
+    final Target target() {
+        return new Target(this, jvms().subList(0, COUNT), application(), application());
+    }
+
+    private ChildJvm application() {
+        return jvms().get(jvms().size() - 1);
+    }
+
+    private String state() {
+        return application().ask(Command.STATE.name());
+    }
+
+    @Override
+    public final void checkRound() {
+        jvms().forEach(ChildJvm::requireAlive);
+        String state = state();
+        if (!state.equals(initialState)) {
+            throw new IllegalStateException(initialState + " has become " + state);
+        }
+    }
+
+    @Override
+    public final List<String> notes() {
+        return List.of(initialState);
+    }
+
+    /** Starts a server that executes no commands. */
+    final void startServer(String name, List<String> command) throws IOException {
+        startLocal(
+                name,
+                Stream.concat(Stream.of("sh", "-c", UNTIL_END_OF_INPUT, name), command.stream())
+                        .toList());
+    }
+
+    final void startApplication(String name, Class<?> main, String... arguments) throws IOException {
+        startLocal(name, java(name, main, arguments));
+    }
+
+    /** Clears the environment, which could name a proxy or override the product's settings. */
+    private void startLocal(String name, List<String> command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().retainAll(Set.of("PATH", "LANG", "LC_ALL"));
+        startProcess(name, builder, directory().resolve(name));
+    }
+
+    final List<String> java(String name, Class<?> main, String... arguments) throws IOException {
+        if (!Files.exists(JARS)) {
+            throw new IllegalStateException(JARS + " is missing; itests/bin/bench peers creates it");
+        }
+        Path classes = Path.of(URI.create(
+                main.getProtectionDomain().getCodeSource().getLocation().toString()));
+        String classPath = classes + File.pathSeparator + Files.readString(JARS).strip();
+        // With this file, the JVM never queries a name server.
+        String host = Files.readString(Path.of("/proc/sys/kernel/hostname"));
+        Path hosts = Files.writeString(
+                Files.createDirectories(directory()).resolve(name + ".hosts"), "127.0.0.1 localhost " + host);
+        List<String> options = options(name, HEAP_MIB);
+        options.addAll(
+                List.of(Usage.KEEP_COMPILERS, "-Djava.net.preferIPv4Stack=true", "-Djdk.net.hosts.file=" + hosts));
+        return ChildJvm.java(main, options, classPath, arguments).command();
+    }
+
+    /** Joins a text for each server with commas. */
+    static String join(IntFunction<String> text) {
+        return IntStream.range(0, COUNT).mapToObj(text).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,148 @@
+package io.ngrid.benchmarks.peers;
+
+import io.ngrid.benchmarks.Bench;
+import io.ngrid.benchmarks.Workspace;
+import io.ngrid.benchmarks.cluster.Pace;
+import io.ngrid.benchmarks.cluster.Progress;
+import io.ngrid.benchmarks.peers.driver.Row;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Compares NGrid with etcd, Hazelcast and Kafka in rotating rounds. */
+public final class PeersBench {
+    /** The warm-up is that of all systems of a part together. Kafka needs this much on two processors. */
+    public static final Pace FULL = new Pace(9, 800, 400_000, 0);
+
+    /** Too short for the JIT compilers on few processors. */
+    public static final Pace QUICK = new Pace(3, 400, 30_000, 0);
+
+    /** The default time limit of a part. */
+    public static final Duration LIMIT = Duration.ofMinutes(12);
+
+    private static final long WARM_UP_TURN_MILLIS = 1_500;
+
+    private final List<Part> parts;
+    private final Pace pace;
+    private final Duration limit;
+    private final String etcd;
+    private final Path out;
+    private final Progress progress = new Progress();
+    private final PeersReport report = new PeersReport();
+
+    /**
+     * Selects the rows and systems that match, and always NGrid.
+     *
+     * @param only substrings of names, or empty for everything
+     * @param skip substrings of the names to omit
+     * @param pace how long to measure
+     * @param limit the time for the map rows, and again for the queue rows; one round always runs
+     * @param etcd the path of etcd's binary, or its name on the PATH
+     * @param out directory for results and temporary node data
+     * @throws IllegalArgumentException if a substring matches nothing, or etcd is selected but not installed
+     */
+    public PeersBench(List<String> only, List<String> skip, Pace pace, Duration limit, String etcd, Path out) {
+        this.parts = Part.select(only, skip);
+        this.pace = pace;
+        this.limit = limit;
+        this.etcd = etcd;
+        this.out = out;
+        if (parts.stream().anyMatch(part -> part.contenders().contains(Contender.ETCD))) {
+            EtcdProcesses.requireInstalled(etcd);
+        }
+    }
+
+    /**
+     * Runs the benchmark, and writes the report. After a failure, it keeps the nodes' files and the results so far.
+     *
+     * @param command the command-line arguments, for the report
+     * @throws Exception if a system or a check fails
+     */
+    public void run(String command) throws Exception {
+        Path data = Files.createDirectories(out).resolve("peers");
+        try {
+            for (Part part : parts) {
+                try (Systems systems = new Systems(Workspace.empty(data), etcd)) {
+                    measure(part, systems);
+                }
+            }
+            Workspace.delete(data);
+            report.note("All checks have passed");
+        } catch (Exception e) {
+            report.note("FAILED: " + e.getMessage());
+            throw e;
+        } finally {
+            report.write(Bench.header(command, out), out);
+        }
+    }
+
+    private void measure(Part part, Systems systems) throws Exception {
+        long end = nowMillis() + limit.toMillis();
+        for (Contender contender : part.contenders()) {
+            progress.report("starting " + contender);
+            systems.start(contender);
+            for (Row row : part.rows()) {
+                systems.measure(contender, row, 1); // opens the connections, and fails early
+            }
+        }
+        systems.notes().forEach(report::note);
+        warmUp(part, systems, Math.min(pace.warmMillis(), (end - nowMillis()) * 2 / 3));
+        List<Contender> order = new ArrayList<>(part.contenders());
+        int rounds = 0;
+        long lastMillis;
+        do {
+            long start = nowMillis();
+            rounds++;
+            for (Row row : part.rows()) {
+                for (Contender contender : order) {
+                    Sample sample = systems.measure(contender, row, pace.roundMillis());
+                    report.add(row, contender, sample);
+                    show("round " + rounds, row, contender, sample);
+                }
+            }
+            Collections.rotate(order, 1); // a system may leave the disk busy for the next one
+            lastMillis = nowMillis() - start;
+        } while (rounds < pace.rounds() && nowMillis() + lastMillis < end);
+        systems.verify();
+        String kind = part.rows().get(0).usesQueue() ? "Queue" : "Map";
+        report.note(kind + " rows: medians of " + rounds + " x " + pace.roundMillis() + " ms");
+    }
+
+    /** Makes only complete passes, so that a short warm-up omits no row or system. */
+    private void warmUp(Part part, Systems systems, long millis) throws InterruptedException {
+        long end = nowMillis() + millis;
+        double shares = part.rows().size()
+                * part.contenders().stream()
+                        .mapToDouble(contender -> contender.warmUpShare)
+                        .sum();
+        for (long left = millis; left > 0; left = end - nowMillis()) {
+            double turnMillis = Math.min(WARM_UP_TURN_MILLIS, left / shares);
+            for (Row row : part.rows()) {
+                for (Contender contender : part.contenders()) {
+                    Sample sample = systems.measure(contender, row, Math.round(turnMillis * contender.warmUpShare));
+                    show("warm-up", row, contender, sample);
+                }
+            }
+        }
+    }
+
+    private void show(String phase, Row row, Contender contender, Sample sample) {
+        progress.report(String.format(
+                Locale.ROOT,
+                "%s: %s: %s %,.0f/s, JIT %.0f%%",
+                phase,
+                row,
+                contender,
+                sample.outcome().perSecond(),
+                sample.compilerPercent()));
+    }
+
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

@@ -1,0 +1,98 @@
+package io.ngrid.benchmarks.peers;
+
+import io.ngrid.benchmarks.Plot;
+import io.ngrid.benchmarks.Rounds;
+import io.ngrid.benchmarks.Table;
+import io.ngrid.benchmarks.peers.driver.Row;
+import io.ngrid.benchmarks.sustained.node.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The results of all rounds, as a Markdown table and a plot. */
+final class PeersReport {
+    private enum Figure {
+        RATE,
+        P99,
+        SERVERS,
+        CLIENT,
+        COMPILERS
+    }
+
+    private final Map<Row, Map<Figure, Rounds<Contender>>> results = new EnumMap<>(Row.class);
+    private final StringBuilder notes = new StringBuilder();
+
+    void note(String text) {
+        notes.append("- ").append(text).append('\n');
+    }
+
+    void add(Row row, Contender contender, Sample sample) {
+        Outcome outcome = sample.outcome();
+        rounds(row, Figure.RATE).add(contender, outcome.perSecond());
+        rounds(row, Figure.P99).add(contender, outcome.nanos99() == 0 ? Double.NaN : outcome.nanos99() / 1e6);
+        rounds(row, Figure.SERVERS).add(contender, sample.servers().microsEach(outcome.total()));
+        rounds(row, Figure.CLIENT).add(contender, sample.client().microsEach(outcome.total()));
+        rounds(row, Figure.COMPILERS).add(contender, sample.compilerPercent());
+    }
+
+    private Rounds<Contender> rounds(Row row, Figure figure) {
+        return results.computeIfAbsent(row, key -> new EnumMap<>(Figure.class))
+                .computeIfAbsent(figure, key -> new Rounds<>());
+    }
+
+    /** Prints the table, and writes both files. */
+    void write(String header, Path out) throws IOException {
+        String text = header + "\n\n" + table() + notes;
+        System.out.print(text);
+        System.out.println("bench: " + Files.writeString(out.resolve("peers.md"), text));
+        Path plot = out.resolve("peers.svg");
+        Files.deleteIfExists(plot);
+        if (!results.isEmpty()) {
+            Map<String, Rounds<Contender>> rates = new LinkedHashMap<>();
+            results.keySet().forEach(row -> rates.put(row.toString(), rounds(row, Figure.RATE)));
+            Plot.write(
+                    "Operations per second on three nodes",
+                    "operations/s",
+                    rates,
+                    contender -> contender + ": " + contender.durability,
+                    plot);
+            System.out.println("bench: " + plot);
+        }
+    }
+
+    private Table table() {
+        Table table = new Table(
+                "Ratios are taken within a round. Processor times are per operation, without the JIT compilers.",
+                "row",
+                "system",
+                "a write reaches",
+                "per second",
+                "NGrid / this (range)",
+                "p99 ms",
+                "servers us",
+                "client us",
+                "JIT %");
+        for (Row row : results.keySet()) {
+            Rounds<Contender> rates = rounds(row, Figure.RATE);
+            for (Contender contender : rates.contenders()) {
+                Function<Figure, String> median =
+                        figure -> Table.number(rounds(row, figure).median(contender));
+                table.row(
+                        row.toString(),
+                        contender.toString(),
+                        contender.durability,
+                        median.apply(Figure.RATE),
+                        contender == Contender.NGRID ? "" : rates.ratioWithRange(Contender.NGRID, contender.toString()),
+                        median.apply(Figure.P99),
+                        median.apply(Figure.SERVERS),
+                        median.apply(Figure.CLIENT),
+                        median.apply(Figure.COMPILERS));
+            }
+        }
+        return table;
+    }
+}

@@ -1,0 +1,86 @@
+package io.ngrid.benchmarks.peers.driver;
+
+import io.ngrid.benchmarks.sustained.node.Endpoint;
+import io.ngrid.benchmarks.sustained.node.Ledger;
+import io.ngrid.benchmarks.sustained.node.Outcome;
+import io.ngrid.benchmarks.sustained.node.Prefetch;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Asynchronous sends to an acknowledging consumer. The time ends when the last element is confirmed and handled. */
+final class Pipeline implements Load {
+    static final int IN_FLIGHT = 1_000;
+
+    private static final int MAX_BACKLOG = 10_000;
+    private static final long TIMEOUT_SECONDS = 40;
+
+    private final Endpoint queue;
+    private final Ledger ledger = new Ledger();
+    private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
+    private final Semaphore room = new Semaphore(MAX_BACKLOG);
+    private volatile @Nullable Throwable failure;
+    private AutoCloseable worker = () -> {};
+
+    Pipeline(Endpoint queue) {
+        this.queue = queue;
+    }
+
+    @Override
+    public void prepare() throws Exception {
+        worker = queue.startWorker(Prefetch.FIXED, element -> {
+            ledger.consumeInOrder(element);
+            room.release();
+        });
+        send(); // its arrival proves that the consumer is running
+        awaitAll();
+    }
+
+    @Override
+    public Outcome run(Duration duration) throws Exception {
+        long start = System.nanoTime();
+        long sent = 0;
+        do {
+            send();
+            sent++;
+        } while (System.nanoTime() - start < duration.toNanos());
+        awaitAll();
+        return new Outcome(sent, System.nanoTime() - start, sent, 0, 0);
+    }
+
+    @Override
+    public void check() throws Exception {
+        worker.close();
+        Load.expect("the number of missing elements", 0, ledger.remaining());
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a later call reports a failure
+    private void send() throws Exception {
+        acquire(room, 1, "the consumer");
+        acquire(inFlight, 1, "a confirmation");
+        queue.offerAsync(ledger.create(Ledger.SMALL, 0)).whenComplete((result, thrown) -> {
+            if (thrown != null) {
+                failure = thrown;
+            }
+            inFlight.release();
+        });
+    }
+
+    private void awaitAll() throws InterruptedException {
+        acquire(inFlight, IN_FLIGHT, "a confirmation");
+        inFlight.release(IN_FLIGHT);
+        acquire(room, MAX_BACKLOG, "the consumer");
+        room.release(MAX_BACKLOG);
+    }
+
+    private void acquire(Semaphore permits, int count, String awaited) throws InterruptedException {
+        boolean acquired = permits.tryAcquire(count, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (failure != null) {
+            throw new IllegalStateException("a send has failed", failure);
+        }
+        if (!acquired) {
+            throw new IllegalStateException("waited " + TIMEOUT_SECONDS + " s for " + awaited);
+        }
+    }
+}

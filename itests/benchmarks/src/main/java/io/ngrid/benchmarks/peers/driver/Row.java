@@ -1,0 +1,48 @@
+package io.ngrid.benchmarks.peers.driver;
+
+import java.util.Locale;
+
+/** The measured loads. */
+public enum Row {
+    GET(Operation.GET, 1),
+    GET_16(Operation.GET, 16),
+    PUT(Operation.PUT, 1),
+    PUT_16(Operation.PUT, 16),
+    COUNTER(Operation.COUNTER, 1),
+    COUNTER_16(Operation.COUNTER, 16),
+    LOCK(Operation.LOCK, 1),
+    LOCK_16(Operation.LOCK, 16),
+    SEND(Operation.SEND, 1),
+    SEND_16(Operation.SEND, 16),
+    PIPELINE(Operation.PIPELINE, 1);
+
+    static final int MAX_THREADS = 16;
+
+    enum Operation {
+        GET,
+        PUT,
+        COUNTER,
+        LOCK,
+        SEND,
+        PIPELINE
+    }
+
+    final Operation operation;
+    final int threads;
+
+    Row(Operation operation, int threads) {
+        this.operation = operation;
+        this.threads = threads;
+    }
+
+    /** Whether it uses a queue rather than a map or a lock. */
+    public boolean usesQueue() {
+        return operation == Operation.SEND || operation == Operation.PIPELINE;
+    }
+
+    @Override
+    public String toString() {
+        String name = operation.name().toLowerCase(Locale.ROOT);
+        return this == PIPELINE ? name : name + ", " + threads + (threads == 1 ? " thread" : " threads");
+    }
+}
