@@ -36,6 +36,7 @@ public interface MapEventListener<K, V> extends MapListener<K, V> {
     default void onCaughtUp(long index) throws Exception {}
 
     /** Not called, because {@link #onChange} receives the puts. */
+    @SuppressWarnings("FunctionalInterfaceMethodChanged") // a lambda of this type has other parameters
     @Override
     default void onPut(K key, V value, long index) throws Exception {}
 }
