@@ -5,7 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.testkit.Mutant;
+import io.ngrid.testkit.MutationCase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +23,13 @@ class FollowerReadTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final int READS = 50;
     private static final Query SIZE = new Query.QueueSize("orders");
+
+    private static final Mutant WITHOUT_QUORUM = Mutant.of(
+            "174",
+            "any follower confirms the read of a deposed leader",
+            "replication/src/main/java/io/ngrid/replication/core/Leader.java",
+            "return isQuorum && sendersEpoch == epoch",
+            "return sendersEpoch == epoch");
 
     private static void start(SimulatedCluster cluster) {
         cluster.startAll();
@@ -46,6 +62,16 @@ class FollowerReadTest {
     void leaderWithOneFollowerAnswersOnlyIfItCannotBeDeposed(int size, int quorum, boolean answers) {
         SimulatedCluster cluster = new SimulatedCluster(size, quorum, 5);
         start(cluster);
+        isolateLeaderAndFirstNode(cluster);
+
+        CompletableFuture<?> read = cluster.node(1).client().read(SIZE, 5 * SECOND);
+        cluster.time().runUntil(read::isDone, 20 * SECOND);
+
+        assertThat(read.isCompletedExceptionally()).isEqualTo(!answers);
+    }
+
+    private static void isolateLeaderAndFirstNode(SimulatedCluster cluster) {
+        int size = cluster.nodes().size();
         for (int other = 2; other < size; other++) {
             for (int own : new int[] {1, size}) {
                 cluster.network()
@@ -56,10 +82,36 @@ class FollowerReadTest {
                         .cut();
             }
         }
+    }
+
+    /** The clocks of the two nodes almost stop, so no timeout tells them of the new leader. */
+    @Test
+    void deposedLeaderAnswersNoRead() {
+        SimulatedCluster cluster = new SimulatedCluster(5, 0, 5);
+        start(cluster);
+        isolateLeaderAndFirstNode(cluster);
+        cluster.node(1).clock().drift(cluster.time().now(), 10_000);
+        cluster.node(5).clock().drift(cluster.time().now(), 10_000);
+        cluster.await(
+                cluster.node(4).client().write(new QueueAction.Offer("orders", List.of(new byte[1])), 20 * SECOND));
+        assertThat(cluster.node(5).isLeader()).isTrue();
 
         CompletableFuture<?> read = cluster.node(1).client().read(SIZE, 5 * SECOND);
-        cluster.time().runUntil(read::isDone, 20 * SECOND);
+        cluster.time().runFor(SECOND);
 
-        assertThat(read.isCompletedExceptionally()).isEqualTo(!answers);
+        assertThat(read).isNotDone();
+    }
+
+    @Test
+    void mutantStillMatchesTheSources() {
+        assertThat(WITHOUT_QUORUM.sources()).isNotEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void detectsMutant(@TempDir Path directory) throws IOException {
+        assertThat(new MutationCase(WITHOUT_QUORUM, FollowerReadTest.class.getName() + "#deposedLeaderAnswersNoRead")
+                        .isDetected(directory))
+                .isTrue();
     }
 }

@@ -180,12 +180,6 @@ public final class Mutants {
                     "while (!reads.isEmpty() && reads.getFirst().round <= echoedRound) {",
                     "while (!reads.isEmpty()) {"),
             Mutant.of(
-                    "12b",
-                    "a deposed leader answers a follower with which it is no quorum",
-                    REPLICATION + "Leader.java",
-                    "return isQuorum && sendersEpoch == epoch",
-                    "return sendersEpoch == epoch"),
-            Mutant.of(
                     "13a",
                     "reads confirmed by one voter too few",
                     REPLICATION + "Leader.java",
