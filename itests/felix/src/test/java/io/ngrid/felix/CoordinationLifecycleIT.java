@@ -111,6 +111,26 @@ class CoordinationLifecycleIT {
         write("moved", "renamed", "5 * * * *");
         awaitSchedules("renamed 5 * * * *");
 
+        write("copy", "renamed", "6 * * * *");
+        container.configure(
+                FILE + "gone",
+                Map.of(
+                        "name",
+                        "gone",
+                        "cron",
+                        "* * * * *",
+                        "zone",
+                        "UTC",
+                        "queue",
+                        "jobs",
+                        "felix.fileinstall.filename",
+                        directory.resolve("io.ngrid.schedule-gone.cfg").toUri().toString()));
+        write("last", "z", "7 * * * *"); // a node advances its schedules in the order of their names
+        awaitSchedules("renamed 5 * * * *", "z 7 * * * *");
+        await().atMost(Timeouts.HANG).untilAsserted(() -> assertThat(findings()).contains("no longer exists"));
+
+        container.unconfigure(FILE + "copy");
+        container.unconfigure(FILE + "last");
         container.unconfigure(FILE + "moved");
         awaitSchedules();
     }

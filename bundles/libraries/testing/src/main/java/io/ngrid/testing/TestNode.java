@@ -22,6 +22,7 @@ import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.held.EntryOwner;
 import io.ngrid.spi.held.HeldEntries;
+import io.ngrid.spi.settings.MergedDeclarations;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -151,8 +152,11 @@ public final class TestNode implements AutoCloseable {
      */
     public void schedule(Path file) {
         synchronized (lifecycle) {
+            MergedDeclarations.in(file).ifPresent(problem -> {
+                throw new ConfigurationException(problem + ". Give each its own file");
+            });
             Definition definition = ScheduleFile.read(ConfigFiles.read(file));
-            Runnable declare = () -> open().scheduler().register(definition, file.toString());
+            Runnable declare = () -> open().scheduler().register(definition, file.toString(), false);
             declare.run();
             scheduleFiles.add(declare);
         }

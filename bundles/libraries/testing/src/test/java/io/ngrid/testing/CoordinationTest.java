@@ -105,6 +105,7 @@ class CoordinationTest {
         "topic = t, not both",
         "cron = 0 0 2 * * ?, 30 2 * * MON-FRI",
         "missed = all, once",
+        "name = second, its own file",
         "timezone = UTC, the keys"
     })
     void invalidFileIsRefusedWithAdvice(String line, String advice, TestNode grid) {

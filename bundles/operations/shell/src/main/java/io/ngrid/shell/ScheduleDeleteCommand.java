@@ -20,7 +20,7 @@ public final class ScheduleDeleteCommand extends ConfirmedCommand {
         String nodes = Formats.join(schedules().get(schedule).nodes());
         confirm(
                 "Delete schedule " + schedule + ", which was declared on " + nodes,
-                () -> schedules().delete(schedule),
+                () -> out.note(schedules().delete(schedule).text()),
                 out);
     }
 }

@@ -44,7 +44,8 @@ public sealed interface ChangeResult {
         UNCHANGED("nothing to change"),
         RESUMED("resumed"),
         REQUEUED("requeued"),
-        READY("ready");
+        READY("ready"),
+        SCHEDULE_DELETED("deleted; a node that still has its file or registration declares it again");
 
         private final String summary;
 

@@ -9,6 +9,8 @@ import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.MergedDeclarations;
 import io.ngrid.spi.settings.RefusedFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Dictionary;
 import java.util.HashMap;
@@ -39,8 +41,10 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
     static final String PID = "io.ngrid.schedule";
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleFiles.class);
 
-    private record Valid(String pid, Definition definition, String source) {}
+    /** @param ambiguous whether another file has the same name */
+    private record Valid(String pid, Definition definition, String source, boolean ambiguous) {}
 
+    private final BundleContext bundle;
     private final RefusedFiles refused;
 
     // Guarded by this.
@@ -50,6 +54,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
 
     @Activate
     public ScheduleFiles(BundleContext bundle) {
+        this.bundle = bundle;
         refused = new RefusedFiles(bundle);
     }
 
@@ -93,6 +98,15 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
     @Override
     public synchronized void updated(String pid, Dictionary<String, ?> properties) {
         ConfigFile file = new ConfigFile(NodeComponent.toMap(properties));
+        // Karaf keeps the configuration of a file that was deleted while it was stopped.
+        if (!validByPid.containsKey(pid) && file.source().endsWith(".cfg") && Files.notExists(Path.of(file.source()))) {
+            refuse(
+                    pid,
+                    file.source()
+                            + " no longer exists, so this node does not run its schedule; remove its configuration with config:delete \""
+                            + pid + "\"");
+            return;
+        }
         Definition definition;
         try {
             MergedDeclarations.refuse(file);
@@ -107,7 +121,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
             return;
         }
         refused.accept(pid);
-        validByPid.put(pid, new Valid(pid, definition, file.source()));
+        validByPid.put(pid, new Valid(pid, definition, file.source(), false));
         reconcile();
     }
 
@@ -136,7 +150,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
         }
     }
 
-    /** The choice must not depend on the order of delivery, or a restart would look like an edit. */
+    /** The choice must not depend on the order of delivery, so that all nodes agree on a new schedule. */
     private Map<String, Valid> chooseByName() {
         Map<String, Valid> chosen = new HashMap<>();
         for (Valid file : validByPid.values().stream()
@@ -144,11 +158,12 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
                 .toList()) {
             Valid first = chosen.putIfAbsent(file.definition().name(), file);
             if (first != null) {
+                chosen.put(first.definition().name(), new Valid(first.pid(), first.definition(), first.source(), true));
                 refuse(
                         conflictId(file.pid()),
-                        file.source() + " is ignored: schedule "
-                                + file.definition().name() + " is already declared on this node by " + first.source()
-                                + "; remove one file, or choose another name");
+                        file.source() + ": schedule " + file.definition().name() + " is already declared by "
+                                + first.source()
+                                + ". It keeps its definition until you remove one of these files, or change its name");
             }
         }
         return chosen;
@@ -156,7 +171,8 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
 
     private void start(Valid file, Scheduler scheduler) {
         try {
-            running.computeIfAbsent(file, waiting -> scheduler.register(file.definition(), file.source()));
+            running.computeIfAbsent(
+                    file, waiting -> scheduler.register(file.definition(), file.source(), file.ambiguous()));
             refused.accept(conflictId(file.pid()));
         } catch (ConfigurationException e) {
             refuse(conflictId(file.pid()), file.source() + " is ignored: " + e.getMessage());
@@ -171,7 +187,9 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
     }
 
     private void refuse(String id, String reason) {
-        LOG.error(reason);
+        if (!RefusedFiles.reasons(bundle).contains(reason)) {
+            LOG.error(reason);
+        }
         refused.refuse(id, reason);
     }
 }

@@ -25,6 +25,7 @@ final class ScheduleRunner {
 
     private final String node;
     private final Definition own;
+    private final boolean ambiguous;
     private final ScheduleStore store;
     private final MedianClock clock;
     private final Map<SetupProblem.Kind, String> problems = new ConcurrentSkipListMap<>();
@@ -32,7 +33,8 @@ final class ScheduleRunner {
     private long refusedAt;
     private long nextDue = Long.MAX_VALUE;
 
-    ScheduleRunner(String node, Definition own, ScheduleStore store, MedianClock clock) {
+    ScheduleRunner(String node, Definition own, boolean ambiguous, ScheduleStore store, MedianClock clock) {
+        this.ambiguous = ambiguous;
         this.node = node;
         this.own = own;
         this.store = store;
@@ -62,7 +64,9 @@ final class ScheduleRunner {
             return;
         }
         long now = time.getAsLong();
-        ScheduleState state = stored.state().declaredBy(node, own, now);
+        ScheduleState state = ambiguous && stored.state().declared().containsKey(node)
+                ? stored.state()
+                : stored.state().declaredBy(node, own, now);
         nextDue = state.paused() ? Long.MAX_VALUE : state.nextAfter(now);
         if (!state.equals(stored.state())) {
             declare(stored, state);
@@ -70,7 +74,7 @@ final class ScheduleRunner {
         }
         report(
                 SetupProblem.Kind.SCHEDULE_DIFFERS,
-                own.digest.equals(state.definition().digest) ? null : difference(state));
+                ambiguous || own.digest.equals(state.definition().digest) ? null : difference(state));
         report(
                 SetupProblem.Kind.SCHEDULE_CLOCK,
                 !state.omitsNext(now)

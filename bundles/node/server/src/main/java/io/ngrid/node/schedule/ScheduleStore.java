@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
@@ -150,6 +151,12 @@ public final class ScheduleStore {
     /** Returns the offer of an occurrence, or throws if the target is missing or unsuitable. */
     AtomicPart offer(Definition definition, long due) {
         QueueState target = replica().queue(definition.target);
+        if (target == null
+                && !Names.isTopic(definition.target)
+                && replica().queue(Names.ofTopic(Names.unqualified(definition.target))) != null) {
+            throw new ConfigurationException(
+                    definition.targetText() + " does not exist. For the topic of that name, use the key topic");
+        }
         if (target == null || target.origin() != null) {
             throw new ConfigurationException(
                     definition.targetText() + (target == null ? " does not exist" : " is a dead-letter queue"));

@@ -61,15 +61,16 @@ public final class Scheduler implements AutoCloseable {
     public ScheduleRegistration schedule(Schedule schedule, AtomicPart offer, String bundle) {
         Definition definition = Definition.of(schedule, offer);
         store.requireLevel();
-        return register(definition, bundle);
+        return register(definition, bundle, false);
     }
 
     /**
      * Starts a schedule without blocking. Below its feature level, it waits and reports that.
      *
      * @param owner a bundle or a file; empty in plain Java
+     * @param ambiguous whether the node has several definitions of this name, so that none may replace its last one
      */
-    public synchronized Registration register(Definition definition, String owner) {
+    public synchronized Registration register(Definition definition, String owner, boolean ambiguous) {
         if (timer.isClosed()) {
             throw new NodeClosedException("not executed: the node is closed");
         }
@@ -81,7 +82,7 @@ public final class Scheduler implements AutoCloseable {
                             : " by " + existing.owner + "; remove that declaration")
                     + ", or choose another name");
         }
-        Registration added = new Registration(definition, owner);
+        Registration added = new Registration(definition, owner, ambiguous);
         tickAfter(0);
         registered.put(definition.name, added);
         return added;
@@ -159,10 +160,10 @@ public final class Scheduler implements AutoCloseable {
         /** It stays registered until the cluster has recorded the deletion. */
         private volatile boolean deleted;
 
-        private Registration(Definition definition, String owner) {
+        private Registration(Definition definition, String owner, boolean ambiguous) {
             this.name = definition.name;
             this.owner = owner;
-            this.runner = new ScheduleRunner(node, definition, store, clock);
+            this.runner = new ScheduleRunner(node, definition, ambiguous, store, clock);
         }
 
         private long run() {

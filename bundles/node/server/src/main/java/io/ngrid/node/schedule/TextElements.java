@@ -17,7 +17,8 @@ final class TextElements {
     static byte[] encode(String text, String codec, String target) {
         if (codec.equals("json") && !isJson(text)) {
             throw new ConfigurationException(
-                    target + " has codec json, but the element is not a JSON value other than null");
+                    target
+                            + " has codec json, so the element must be valid JSON, and not null. In the file, write a string as element = '\"text\"', and double each backslash");
         }
         return switch (codec) {
             case "string", "bytes", "json" -> Codecs.string().encode(text);

@@ -88,7 +88,7 @@ record ScheduleService(NodeView view, Audit audit) implements ScheduleOperations
                 schedule,
                 () -> change(schedule, all -> {
                     all.delete(schedule);
-                    return new ChangeResult.Deleted(0);
+                    return Simple.SCHEDULE_DELETED;
                 }),
                 ChangeResult::auditText);
     }
