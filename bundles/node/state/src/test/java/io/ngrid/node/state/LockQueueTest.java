@@ -3,6 +3,7 @@ package io.ngrid.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import io.ngrid.node.command.Command;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
