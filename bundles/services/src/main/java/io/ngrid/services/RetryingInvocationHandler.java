@@ -279,7 +279,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
     boolean hasListeners() {
         TopicSubscriptions ofTopic = topicSubscriptions;
         return !subscriptions.isEmpty()
-                || entries.holdsAny()
+                || entries.isUsed()
                 || nodes.workers().hasAny(target)
                 || (ofTopic != null && ofTopic.isInUse());
     }

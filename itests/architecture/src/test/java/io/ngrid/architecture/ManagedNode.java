@@ -191,7 +191,7 @@ final class ManagedNode implements AutoCloseable {
     private void resetSchedule(String name, boolean paused) {
         if (!hasSchedule(name)) {
             ScheduleRegistration registration = node.schedule(
-                    Schedule.of(name, "0 0 1 1 *", ZoneId.of("UTC")),
+                    Schedule.of(name, "0 0 29 2 *", ZoneId.of("UTC")),
                     node.queue("q", Codecs.string()).offering("job"));
             await().until(() -> hasSchedule(name));
             registration.close();

@@ -22,6 +22,7 @@ public final class EntryOwner {
     final HeldEntries all;
     private final Set<EntryHandle<?>> held = ConcurrentHashMap.newKeySet();
     private volatile boolean released;
+    private volatile boolean used;
 
     /** Creates an owner without entries. */
     public EntryOwner(HeldEntries all) {
@@ -50,6 +51,7 @@ public final class EntryOwner {
                     node.put(put.map(), new Lease(put.key(), EntryLeases.ANY_VERSION, lease.toNanos()), put.value());
             return new EntryHandle<>(this, cluster, put.map(), new Lease(put.key(), version, lease.toNanos()), encoder);
         });
+        used = true;
         held.add(entry);
         if (!all.add(entry) || released) { // it ended during the write
             entry.close();
@@ -75,9 +77,9 @@ public final class EntryOwner {
         return released || all.timer.isClosed();
     }
 
-    /** Whether an entry is neither lost nor closed. */
-    public boolean holdsAny() {
-        return !held.isEmpty();
+    /** Whether it has ever held an entry. Even a lost one can still have a callback to run. */
+    public boolean isUsed() {
+        return used;
     }
 
     /** Starts to remove all entries, and refuses new ones. */

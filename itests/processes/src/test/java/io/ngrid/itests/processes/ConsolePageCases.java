@@ -408,9 +408,9 @@ abstract class ConsolePageCases {
         cluster.leader()
                 .edit(
                         "io.ngrid.schedule-yearly.cfg",
-                        Map.of("name", "yearly", "cron", "30 2 1 1 *", "zone", "Europe/Berlin", "queue", queue));
+                        Map.of("name", "yearly", "cron", "30 2 29 2 *", "zone", "Europe/Berlin", "queue", queue));
         open("manager", "/schedules");
-        page.shows("td[data-label='Next run']", "-01-01 02:30:00 UTC+01:00");
+        page.shows("td[data-label='Next run']", "-02-29 02:30:00 UTC+01:00");
         page.click("Pause yearly");
         page.click("Pause");
         page.shows("td[data-label=Schedule]", "paused");
@@ -418,7 +418,7 @@ abstract class ConsolePageCases {
         page.click("Run now");
         page.shows("td[data-label='Last run']", "UTC+");
         page.click("Resume yearly");
-        page.shows("td[data-label='Next run']", "-01-01 02:30:00");
+        page.shows("td[data-label='Next run']", "-02-29 02:30:00");
         page.lists("td.actions button", "Pause", "Run now");
         assertThat(ready(queue)).containsExactly("yearly");
     }
