@@ -84,9 +84,9 @@ final class MonitoredReplication implements Replication {
         } else if (effect instanceof ReplicationEffect.Truncate truncate) {
             monitor.logs.truncated(copy, truncate.ticket(), truncate.fromIndex());
         } else if (effect instanceof ReplicationEffect.Committed committed) {
-            monitor.logs.committed(copy, committed.index(), configuration());
+            monitor.logs.committed(copy, committed.index(), checkedConfiguration());
         } else if (effect instanceof ReplicationEffect.Answerable answerable) {
-            monitor.logs.answerable(copy, answerable.index(), configuration());
+            monitor.logs.answerable(copy, answerable.index(), checkedConfiguration());
         } else if (effect instanceof ReplicationEffect.ReadConfirmed read) {
             Long before = committedBeforeRead.remove(read.read());
             monitor.require(
@@ -95,7 +95,7 @@ final class MonitoredReplication implements Replication {
                     () -> self + " answers a read at index " + read.index() + ", but " + before
                             + " was committed when it arrived");
         } else if (effect instanceof ReplicationEffect.Configured) {
-            configuration();
+            checkedConfiguration();
         }
     }
 
@@ -114,7 +114,7 @@ final class MonitoredReplication implements Replication {
     }
 
     /** Election quorums must intersect each other and every commit quorum. */
-    private Configuration configuration() {
+    private Configuration checkedConfiguration() {
         Configuration configuration = core.view().configuration();
         for (VoterSet voters : configuration.voterSets()) {
             Quorums quorums = voters.quorums();
@@ -151,6 +151,11 @@ final class MonitoredReplication implements Replication {
     @Override
     public long logTime(long nowNanos) {
         return core.logTime(nowNanos);
+    }
+
+    @Override
+    public Configuration configuration() {
+        return core.configuration();
     }
 
     @Override

@@ -146,7 +146,7 @@ final class VariedReplication implements Replication {
                 && event instanceof ReplicationEvent.Flushed
                 && variations.contains(Variation.CONFIGURATIONS)
                 && random.nextInt(STEPS_PER_CONFIGURATION) == 0) {
-            return configuration();
+            return reconfiguration();
         }
         if (variations.contains(Variation.DEADLINES)
                 && !variations.contains(Variation.CONSUMERS) // with consumers, the state sets its own deadlines
@@ -180,7 +180,7 @@ final class VariedReplication implements Replication {
     }
 
     /** Proposes the current configuration again, with W written either as "majority" or as an equivalent number. */
-    private ReplicationEvent configuration() {
+    private ReplicationEvent reconfiguration() {
         Configuration present = core.view().configuration();
         Quorums quorums = present.quorums();
         int[] equivalent = IntStream.rangeClosed(0, quorums.voters())
@@ -219,6 +219,11 @@ final class VariedReplication implements Replication {
     @Override
     public long logTime(long nowNanos) {
         return core.logTime(nowNanos);
+    }
+
+    @Override
+    public Configuration configuration() {
+        return core.configuration();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ngrid.testing;
 
 import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogReader;
@@ -144,6 +145,11 @@ final class ManualTime implements ReplicationFactory, InstantSource {
         @Override
         public boolean isKnownTo(Member follower, long index) {
             return core.isKnownTo(follower, index);
+        }
+
+        @Override
+        public Configuration configuration() {
+            return core.configuration();
         }
 
         @Override

@@ -133,8 +133,10 @@ final class BatchFlusher {
         boolean truncated = false;
         for (LogChange change : changes) {
             if (change instanceof LogChange.Append append) {
-                append.slots().forEach(slot -> pending.add(new PendingEntry(append.ticket(), slot)));
-                bytes += append.slots().stream().mapToLong(s -> s.entry.size()).sum();
+                for (Slot slot : append.slots()) {
+                    pending.add(new PendingEntry(append.ticket(), slot));
+                    bytes += slot.entry.size();
+                }
                 ticket = Math.max(ticket, append.ticket());
             } else if (change instanceof LogChange.Truncate truncation) {
                 pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
@@ -189,7 +191,11 @@ final class BatchFlusher {
     }
 
     private static long size(List<PendingEntry> entries) {
-        return entries.stream().mapToLong(next -> next.slot.entry.size()).sum();
+        long bytes = 0;
+        for (PendingEntry next : entries) {
+            bytes += next.slot.entry.size();
+        }
+        return bytes;
     }
 
     private void truncate(long fromIndex) throws IOException {

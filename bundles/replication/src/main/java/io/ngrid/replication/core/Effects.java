@@ -13,12 +13,12 @@ import java.util.List;
  * sent in order.
  */
 final class Effects {
-    private final List<ReplicationEffect> changes = new ArrayList<>();
-    private final List<ReplicationEffect> messages = new ArrayList<>();
-    private final List<ReplicationEffect> notifications = new ArrayList<>();
+    private final List<ReplicationEffect> all = new ArrayList<>();
+    private int changes;
+    private int messages;
 
     void change(ReplicationEffect effect) {
-        changes.add(effect);
+        all.add(changes++, effect);
     }
 
     void send(Member to, Message message) {
@@ -26,17 +26,14 @@ final class Effects {
     }
 
     void send(NodeId to, Message message) {
-        messages.add(new ReplicationEffect.Send(to, message));
+        all.add(changes + messages++, new ReplicationEffect.Send(to, message));
     }
 
     void emit(ReplicationEffect effect) {
-        notifications.add(effect);
+        all.add(effect);
     }
 
     List<ReplicationEffect> list() {
-        List<ReplicationEffect> all = new ArrayList<>(changes);
-        all.addAll(messages);
-        all.addAll(notifications);
         return List.copyOf(all);
     }
 }

@@ -1,6 +1,7 @@
 package io.ngrid.replication.core;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogReader;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.LogEntries;
@@ -246,6 +247,11 @@ public final class ReplicationCore implements Replication {
     @Override
     public long logTime(long nowNanos) {
         return local.stamp(nowNanos);
+    }
+
+    @Override
+    public Configuration configuration() {
+        return local.configuration();
     }
 
     @Override

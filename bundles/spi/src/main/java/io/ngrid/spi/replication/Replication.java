@@ -1,5 +1,6 @@
 package io.ngrid.spi.replication;
 
+import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import java.util.List;
 
@@ -59,6 +60,13 @@ public interface Replication {
      * @return the time that an entry would get
      */
     long logTime(long nowNanos);
+
+    /**
+     * The configuration in {@link #view}, without the cost of building the view.
+     *
+     * @return the latest configuration
+     */
+    Configuration configuration();
 
     /**
      * The current state.

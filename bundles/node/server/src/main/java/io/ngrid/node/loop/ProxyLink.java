@@ -21,10 +21,10 @@ import io.ngrid.spi.message.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,7 +232,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     void drain() {
         requests.retry();
         batches.flush();
-        List.copyOf(responses.values()).forEach(Outbox::retry);
+        forEachResponseOutbox(Outbox::retry);
         for (int i = local.size(); i > 0; i--) {
             local.remove().run();
         }
@@ -242,7 +242,14 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     /** Sends incomplete batches at the end of a turn. */
     void flush() {
         requests.flush();
-        List.copyOf(responses.values()).forEach(Outbox::flush);
+        forEachResponseOutbox(Outbox::flush);
+    }
+
+    /** Iterates over a copy, because a response's callback may add an outbox. */
+    private void forEachResponseOutbox(Consumer<Outbox> action) {
+        for (Outbox outbox : responses.values().toArray(new Outbox[responses.size()])) {
+            action.accept(outbox);
+        }
     }
 
     boolean hasLocalWork() {
@@ -251,7 +258,12 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     /** Whether any message is waiting for buffer space. */
     boolean isBackpressured() {
-        return !requests.isEmpty() || !responses.values().stream().allMatch(Outbox::isEmpty);
+        for (Outbox outbox : responses.values()) {
+            if (!outbox.isEmpty()) {
+                return true;
+            }
+        }
+        return !requests.isEmpty();
     }
 
     @Override

@@ -9,20 +9,33 @@ import java.util.Set;
  * entries without visiting the other queues and maps [Q35]. Not thread-safe.
  */
 public final class ChangedNames {
-    private final Set<String> queues = new LinkedHashSet<>();
-    private final Set<String> maps = new LinkedHashSet<>();
+    private Set<String> queues = Set.of();
+    private Set<String> maps = Set.of();
 
     void addQueue(String name) {
-        queues.add(name);
+        queues = union(queues, Set.of(name));
     }
 
     void addMap(String name) {
-        maps.add(name);
+        maps = union(maps, Set.of(name));
     }
 
     public void addAll(ChangedNames other) {
-        queues.addAll(other.queues);
-        maps.addAll(other.maps);
+        queues = union(queues, other.queues);
+        maps = union(maps, other.maps);
+    }
+
+    /** Most entries change one name, which needs no hash table. Sets of up to one name are immutable and shared; larger ones are updated in place. */
+    private static Set<String> union(Set<String> names, Set<String> added) {
+        if (names.isEmpty() && added.size() <= 1) {
+            return added;
+        }
+        if (names.containsAll(added)) {
+            return names;
+        }
+        Set<String> all = names.size() > 1 ? names : new LinkedHashSet<>(names);
+        all.addAll(added);
+        return all;
     }
 
     public Set<String> queues() {

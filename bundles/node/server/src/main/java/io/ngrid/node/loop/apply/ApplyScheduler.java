@@ -109,15 +109,18 @@ public final class ApplyScheduler {
                 && bodies.memoryBytes() < MAX_BODIES_IN_MEMORY) {
             List<LogEntry> entries = log.entries(submittedIndex + 1, BATCH_BYTES);
             List<LogEntry> batch =
-                    entries.stream().limit(commitIndex - submittedIndex).toList();
+                    List.copyOf(entries.subList(0, (int) Math.min(entries.size(), commitIndex - submittedIndex)));
             submittedIndex += batch.size();
-            long bytes = batch.stream().mapToLong(LogEntry::size).sum();
+            long bytes = 0;
+            boolean inline = completedIndex >= lastOnLane;
+            for (LogEntry entry : batch) {
+                bytes += entry.size();
+                inline = inline && bytes <= MAX_INLINE_BYTES && isCheap(entry);
+            }
             inFlightBytes += bytes;
             inFlight.add(new Batch(submittedIndex, bytes));
 
-            if (completedIndex >= lastOnLane
-                    && bytes <= MAX_INLINE_BYTES
-                    && batch.stream().allMatch(this::isCheap)) {
+            if (inline) {
                 applier.apply(batch);
             } else {
                 lastOnLane = submittedIndex;

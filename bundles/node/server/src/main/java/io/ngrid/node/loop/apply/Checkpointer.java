@@ -78,7 +78,8 @@ public final class Checkpointer {
     private boolean isRequested(long index, long appliedIndex) {
         requests.removeIf(
                 pending -> pending.reached.isDone() || pending.index <= index && pending.reached.complete(null));
-        return requests.stream().anyMatch(pending -> pending.index <= appliedIndex);
+        // This runs on every turn, and even an empty stream allocates.
+        return !requests.isEmpty() && requests.stream().anyMatch(pending -> pending.index <= appliedIndex);
     }
 
     /**

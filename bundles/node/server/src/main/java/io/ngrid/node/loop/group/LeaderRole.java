@@ -13,6 +13,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.replication.ReplicationEvent;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -105,9 +106,9 @@ final class LeaderRole implements LeaderRequests.Log {
 
     @Override
     public void propose(List<byte[]> payloads) {
-        replication.handle(new ReplicationEvent.Proposed(payloads.stream()
-                .map(payload -> new ReplicationEvent.Proposal(EntryKind.COMMAND, payload))
-                .toList()));
+        List<ReplicationEvent.Proposal> proposals = new ArrayList<>(payloads.size());
+        payloads.forEach(payload -> proposals.add(new ReplicationEvent.Proposal(EntryKind.COMMAND, payload)));
+        replication.handle(new ReplicationEvent.Proposed(proposals));
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class ReplicatedGroup {
             MemoryBudget.Options memoryOptions,
             long now) {
         long timeoutNanos = config.electionTimeout().toNanos();
-        Configuration configuration = replicationCore.view().configuration();
+        Configuration configuration = replicationCore.configuration();
         DiskSpaceMonitor space = new DiskSpaceMonitor(store);
         this.store = store;
         this.log = store.log();

@@ -48,7 +48,7 @@ final class ReplicationDriver {
 
     /** The latest configuration in the log, committed or not. */
     Configuration configuration() {
-        return core.view().configuration();
+        return core.configuration();
     }
 
     boolean isRemoved(Member member) {

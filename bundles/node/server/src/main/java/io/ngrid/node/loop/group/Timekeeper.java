@@ -157,7 +157,7 @@ public final class Timekeeper {
         }
         List<ClockReport> quorum = new ArrayList<>(List.of(report(now)));
         List<ClockReport> all = new ArrayList<>(quorum);
-        for (Member voter : replication.view().configuration().allVoters()) {
+        for (Member voter : replication.configuration().allVoters()) {
             Received received = reports.get(voter);
             ClockReport report = received == null ? NO_REPORT : received.report.after(now - received.atNanos);
             all.add(report);
@@ -251,7 +251,7 @@ public final class Timekeeper {
     }
 
     private boolean hasLevel(int level) {
-        return replication.view().configuration().level() >= level;
+        return replication.configuration().level() >= level;
     }
 
     private ClockReport report(long now) {

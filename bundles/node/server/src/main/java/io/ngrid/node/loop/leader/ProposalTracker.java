@@ -59,6 +59,7 @@ final class ProposalTracker {
     void appendBatch() {
         List<Proposal> proposals = List.copyOf(batch);
         batch.clear();
+        List<byte[]> payloads = new ArrayList<>(proposals.size());
         long index = log.lastIndex() + 1;
         for (Proposal proposal : proposals) {
             if (proposal.from != null) {
@@ -66,8 +67,9 @@ final class ProposalTracker {
             }
             proposal.index = index++;
             appended.add(proposal);
+            payloads.add(proposal.payload);
         }
-        log.propose(proposals.stream().map(proposal -> proposal.payload).toList());
+        log.propose(payloads);
     }
 
     /** Matches applied commands to their proposals by index. */

@@ -293,7 +293,9 @@ public final class SnapshotSender {
 
     /** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
     public long nextNanos() {
-        return transfers.values().stream().anyMatch(this::isSending) ? rateLimiter.nextAllowedNanos() : Long.MAX_VALUE;
+        // This runs on every turn, and even an empty stream allocates.
+        boolean sending = !transfers.isEmpty() && transfers.values().stream().anyMatch(this::isSending);
+        return sending ? rateLimiter.nextAllowedNanos() : Long.MAX_VALUE;
     }
 
     private boolean isSending(Transfer transfer) {

@@ -67,24 +67,21 @@ final class OfferTimes {
     OfferTimes with(long sequence, long now, long lowest, long ttl) {
         int from = Math.max(0, at(lowest));
         long spacing = ttl > 0 ? Math.max(1, ttl / 1_000) : resolution;
-        long[] kept = Arrays.copyOfRange(sequences, from, sequences.length);
-        long[] until = Arrays.copyOfRange(times, from, times.length);
-        if (kept.length > 0 && kept[kept.length - 1] == sequence) { // no element was offered since the last timestamp
-            until[until.length - 1] = now + spacing;
-            return new OfferTimes(kept, until, spacing);
-        }
-        if (kept.length >= MAX_STAMPS) {
+        // The last timestamp is replaced if no element was offered since it was added.
+        boolean replaces = sequences.length > 0 && sequences[sequences.length - 1] == sequence;
+        int to = replaces ? sequences.length : sequences.length + 1;
+        long[] kept = Arrays.copyOfRange(sequences, from, to);
+        long[] until = Arrays.copyOfRange(times, from, to);
+        if (kept.length > MAX_STAMPS) {
             int half = MAX_STAMPS / 2;
             for (int i = 0; i < half; i++) { // keep the later time, so that no element expires early
                 kept[i] = kept[2 * i];
                 until[i] = Math.max(until[2 * i], until[2 * i + 1]);
             }
-            kept = Arrays.copyOf(kept, half);
-            until = Arrays.copyOf(until, half);
+            kept = Arrays.copyOf(kept, half + 1);
+            until = Arrays.copyOf(until, half + 1);
             spacing = ttl > 0 ? spacing : 2 * spacing;
         }
-        kept = Arrays.copyOf(kept, kept.length + 1);
-        until = Arrays.copyOf(until, until.length + 1);
         kept[kept.length - 1] = sequence;
         until[until.length - 1] = now + spacing;
         return new OfferTimes(kept, until, spacing);
