@@ -295,7 +295,9 @@ public final class Destinations {
             boolean mayBeGone,
             boolean lossless) {
         Resolver resolver = new Resolver(client, checks);
-        Optional<QueueSettings> known = resolver.known(directory.grid.serving(), address, Permission.SEND);
+        // A send to a temporary topic does not notice its deletion, so the replica is not enough.
+        Optional<QueueSettings> known = resolver.known(directory.grid.serving(), address, Permission.SEND)
+                .filter(found -> !TemporaryTopics.isMarker(found));
         if (known.isPresent() && !lossless) { // the replica may have outdated settings
             return CompletableFuture.completedFuture(
                     new ResolvedTarget(directory, client, address.text(), known.get(), false));
