@@ -14,6 +14,7 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.MapEventListener;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.OfferOptions;
@@ -55,6 +56,7 @@ enum CallbackKind {
     ENCODER(Codec.class, RunsOn.CALLER),
     CODEC_FACTORY(CodecFactory.class, RunsOn.CALLER),
     MAP_LISTENER(MapListener.class, RunsOn.DEDICATED_THREAD),
+    MAP_EVENT_LISTENER(MapEventListener.class, RunsOn.DEDICATED_THREAD),
     NODE_LISTENER(NGridListener.class, RunsOn.DEDICATED_THREAD),
     WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
     DELIVERY_WORKER(DeliveryListener.class, RunsOn.DEDICATED_THREAD),
@@ -176,6 +178,8 @@ enum CallbackKind {
                         () -> grid.<String>mapService(name + "-coded", name).put("key", "value"));
             }
             case MAP_LISTENER -> new Installed(put, map.addListener((key, value, index) -> code.run()));
+            case MAP_EVENT_LISTENER ->
+                new Installed(put, map.addListener((MapEventListener<String, String>) event -> code.run()));
             case NODE_LISTENER -> {
                 NGridListener listener = node -> code.run();
                 grid.node().addListener(listener);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +42,16 @@ final class ScheduleRunner {
         this.clock = clock;
     }
 
-    /** Requires a replica that has caught up. Throws only if the cluster is unavailable. */
-    void run() {
+    /**
+     * Requires a replica that has caught up. Throws only if the cluster is unavailable.
+     *
+     * @param open checked after the clock is read, so that nothing is offered that becomes due after a close
+     */
+    void run(BooleanSupplier open) {
         nextDue = Long.MAX_VALUE;
         try {
             store.requireLevel();
-            advance();
+            advance(open);
         } catch (NoQuorumException | NodeClosedException | OutcomeUnknownException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -54,13 +59,13 @@ final class ScheduleRunner {
         }
     }
 
-    private void advance() {
+    private void advance(BooleanSupplier open) {
         ScheduleStore.Stored stored = Objects.requireNonNullElseGet(
                 store.read(own.name), () -> new ScheduleStore.Stored(ScheduleState.create(store.cluster(), own), 0));
         // The clock is read after the state. Otherwise a pause of this thread would look like a clock that was set
         // back.
         OptionalLong time = clock.agreedMillis(store.voters());
-        if (time.isEmpty()) {
+        if (time.isEmpty() || !open.getAsBoolean()) {
             return;
         }
         long now = time.getAsLong();

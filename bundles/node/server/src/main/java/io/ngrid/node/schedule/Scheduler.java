@@ -175,9 +175,7 @@ public final class Scheduler implements AutoCloseable {
                 }
                 return Long.MAX_VALUE;
             }
-            if (registered.get(name) == this) {
-                runner.run();
-            }
+            runner.run(() -> !deleted && registered.get(name) == this);
             return runner.nextDue();
         }
 

@@ -376,6 +376,7 @@ final class PreservedState {
             holder("LockState.node", (s, lock) -> lock.node(), "node-1"),
             holder("LockState.owner", (s, lock) -> lock.owner(), "billing"),
             holder("LockState.leaseNanos", (s, lock) -> lock.leaseNanos(), HOUR),
+            holder("LockState.queue", (s, lock) -> lock.queue().nodes(), List.of("node-1")),
             holder("LockState.broken", (s, lock) -> lock.broken(), true),
             holder("LockState.deadline", (s, lock) -> left(s, lock.deadline()), 1));
 
@@ -441,6 +442,7 @@ final class PreservedState {
         grid.run(new LockAction.Acquire("released", HOLDER, "billing", HOUR));
         grid.run(new LockAction.Release("released", 42));
         grid.run(new LockAction.Break("report", 41));
+        grid.run(new LockAction.Await(new LockAction.Acquire("report", HOLDER, "billing", HOUR), true));
         return grid;
     }
 
