@@ -25,8 +25,10 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.qpid.protonj2.client.ReceiverOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -249,6 +251,29 @@ class DestinationsTest extends ClientsOnThreeNodes {
         separate.close();
         second.delete();
         assertThatThrownBy(() -> send(other, other.createTopic(second.getTopicName()), "late"))
+                .isInstanceOf(InvalidDestinationException.class);
+    }
+
+    @Test
+    void laggingNodeRefusesANewProducersSendToADeletedTemporaryTopic() throws Exception {
+        TemporaryTopic topic = session(0, null).createTemporaryTopic();
+        AtomicReference<Object> stale = new AtomicReference<>();
+        NGridNode lagging = Intercepted.node(
+                Intercepted.node(node(0), "catchUp", done -> stale.getAndSet(null)),
+                "queueSettings",
+                current -> Optional.of(current)
+                        .filter(Optional.empty()::equals)
+                        .map(absent -> stale.get())
+                        .orElse(current));
+        Session other =
+                connect(url(extraServer(lagging, config -> {})), "admin", null).createSession();
+        node(0).catchUp();
+        Object before = Optional.of(node(0).queueSettings(topic.getTopicName()).orElseThrow());
+        topic.delete();
+        node(0).catchUp();
+        stale.set(before);
+
+        assertThatThrownBy(() -> send(other, other.createTopic(topic.getTopicName()), "late"))
                 .isInstanceOf(InvalidDestinationException.class);
     }
 
