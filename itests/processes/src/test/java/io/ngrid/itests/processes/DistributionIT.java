@@ -283,7 +283,8 @@ class DistributionIT {
         return copies.entrySet().stream()
                 .filter(entry ->
                         !entry.getKey().matches(".*\\.spi\\.(settings|callback)\\..*")) // several bundles embed these
-                .filter(entry -> entry.getValue() > (entry.getKey().startsWith("io.ngrid.jms.") ? 2 : 1))
+                .filter(entry ->
+                        entry.getValue() > (entry.getKey().matches("io\\.ngrid\\.(jms|spi\\.held)\\..*") ? 2 : 1))
                 .map(entry -> entry.getKey().substring(0, entry.getKey().lastIndexOf('.')))
                 .distinct()
                 .sorted()
