@@ -29,6 +29,7 @@ final class FailoverClient {
     private final JmsHistory history;
     private final Duration pause;
     private final AtomicInteger progress = new AtomicInteger();
+    private final AtomicInteger steps = new AtomicInteger();
     private final AtomicInteger failovers = new AtomicInteger();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private @Nullable Thread thread;
@@ -54,6 +55,11 @@ final class FailoverClient {
         return progress.get();
     }
 
+    /** Unlike {@link #progress}, this includes the steps that found no work. */
+    int steps() {
+        return steps.get();
+    }
+
     int failovers() {
         return failovers.get();
     }
@@ -76,6 +82,7 @@ final class FailoverClient {
                 if (step.run()) {
                     progress.incrementAndGet();
                 }
+                steps.incrementAndGet();
             } while (!stopping.await(pause.toMillis(), TimeUnit.MILLISECONDS));
         } catch (JMSException | InterruptedException | RuntimeException e) {
             history.error(name, e);

@@ -101,7 +101,7 @@ public final class JmsWorkload implements AutoCloseable {
         return (JmsConnection) new JmsConnectionFactory(user, password, address).createConnection();
     }
 
-    /** Waits until every client has completed further work. The relays compete, so they count as one. */
+    /** Waits until every client has completed further work. The relays compete, so their work counts as one. */
     public void awaitProgress() {
         Map<String, Integer> before = progress();
         await().atMost(Timeouts.HANG).untilAsserted(() -> {
@@ -121,6 +121,8 @@ public final class JmsWorkload implements AutoCloseable {
         Map<String, Integer> progress = new LinkedHashMap<>();
         clients.forEach(client ->
                 progress.merge(relays.contains(client) ? "relays" : client.name(), client.progress(), Integer::sum));
+        // An idle relay must have reconnected too, because stock Qpid JMS can hang if a fault interrupts that.
+        relays.forEach(relay -> progress.put(relay.name(), relay.steps()));
         return progress;
     }
 
