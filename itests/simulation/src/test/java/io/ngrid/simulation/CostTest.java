@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,12 @@ class CostTest {
     }
 
     private final SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
+
+    /** Loading and linking classes allocates too, and must not count if this test class runs first. */
+    @BeforeAll
+    static void loadClasses() {
+        var unused = new CostTest().offers(1_000);
+    }
 
     private Cost now() {
         long fsyncs = cluster.nodes().stream()
