@@ -9,15 +9,15 @@ import java.util.Set;
  * entries without visiting the other queues and maps [Q35]. Not thread-safe.
  */
 public final class ChangedNames {
-    private Set<String> queues = Set.of();
-    private Set<String> maps = Set.of();
+    private Set<String> queues = Collections.emptySet();
+    private Set<String> maps = Collections.emptySet();
 
     void addQueue(String name) {
-        queues = union(queues, Set.of(name));
+        queues = union(queues, Collections.singleton(name));
     }
 
     void addMap(String name) {
-        maps = union(maps, Set.of(name));
+        maps = union(maps, Collections.singleton(name));
     }
 
     public void addAll(ChangedNames other) {
