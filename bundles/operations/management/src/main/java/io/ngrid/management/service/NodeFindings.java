@@ -98,6 +98,13 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, Lis
                     "shortage",
                     "reports a " + shortage,
                     "Raise the limit or release the resource. It resumes automatically.");
+        } else if (stalled >= STALLED_FRACTION && !node.state().equals(Summaries.UNREACHABLE)) {
+            // This comes before the disk, because a pause of the process also lengthens the fsync in flight.
+            add(
+                    Severity.WARNING,
+                    "node-slow",
+                    "is unresponsive " + Math.round(100 * stalled) + " % of the time, judging by its heartbeats.",
+                    "Check its CPU limit, garbage collection, swapping and network, and that heartbeat has the same value on all nodes.");
         } else if (hasSlowDisk(node, all)) {
             add(
                     Severity.WARNING,
@@ -107,12 +114,6 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, Lis
                     slowAdvice);
         } else if (node.disk() == DiskHealth.SLOW || node.disk() == DiskHealth.FULL_OR_SLOW) {
             add(Severity.WARNING, "disk-slow", "has a " + node.disk() + " disk.", slowAdvice);
-        } else if (stalled >= STALLED_FRACTION && !node.state().equals(Summaries.UNREACHABLE)) {
-            add(
-                    Severity.WARNING,
-                    "node-slow",
-                    "is unresponsive " + Math.round(100 * stalled) + " % of the time, judging by its heartbeats.",
-                    "Check its CPU limit, garbage collection, swapping and network, and that heartbeat has the same value on all nodes.");
         } else if (acknowledgesSlowly()) {
             add(
                     Severity.WARNING,

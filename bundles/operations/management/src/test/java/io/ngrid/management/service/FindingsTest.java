@@ -386,6 +386,14 @@ class FindingsTest {
     }
 
     @Test
+    void pausesThatLengthenFsyncsAreNotBlamedOnTheDisk() {
+        report("node-2", 900, 100 * GIB, 0, List.of());
+        assertThat(codesAfter(0)).containsExactly("disk-slow");
+        stability = new Stability(0, Map.of("node-2", 28_000L), false);
+        assertThat(codesAfter(30_000)).containsExactly("node-slow");
+    }
+
+    @Test
     void pausingNodeIsNamedAndDoesNotBlameItsPeers() {
         assertThat(codesAfter(0)).isEmpty();
         stability = new Stability(0, Map.of("node-2", 19_000L), false);
