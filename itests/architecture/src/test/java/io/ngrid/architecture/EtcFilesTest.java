@@ -38,8 +38,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.fileinstall.shaded.util.properties.InterpolationHelper.BundleContextSubstitutionCallback;
 import org.apache.felix.fileinstall.shaded.util.properties.TypedProperties;
-import org.apache.qpid.jms.JmsConnectionFactory;
-import org.apache.qpid.jms.util.PropertyUtil;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -257,11 +255,9 @@ class EtcFilesTest {
             Object value = call(settings, key.replace("jakarta.", ""));
             return value instanceof Set<?> roles ? new TreeSet<>(roles) : value;
         }
-        JmsConnectionFactory factory = new JmsConnectionFactory();
-        ((Map<?, ?>) call(settings, "options"))
-                .forEach((option, value) -> assertThat(PropertyUtil.setProperty(factory, (String) option, value))
-                        .isTrue());
-        Object value = factory;
+        Object value = Class.forName("io.ngrid.jms.provider.SingleUseFactory")
+                .getConstructors()[0]
+                .newInstance(null, call(settings, "options"));
         for (String property : key.substring("jms.".length()).split("\\.", -1)) {
             value = Arrays.stream(value.getClass().getMethods())
                     .filter(getter ->

@@ -37,10 +37,9 @@ final class QpidOptions {
 
     private QpidOptions() {}
 
-    /** Reads all remaining keys of a file. Returns the options, including NGrid's defaults, in the order to apply them. */
+    /** Reads all remaining keys of a file. Returns the options, including NGrid's defaults. */
     static Map<String, String> read(ConfigFile file) {
-        Map<String, String> options = new TreeMap<>(SingleUseFactory.ORDER);
-        options.putAll(SingleUseFactory.DEFAULTS);
+        Map<String, String> options = new TreeMap<>(SingleUseFactory.DEFAULTS);
         TreeMap<String, Class<?>> types = types();
         for (String key : file.otherKeys()) {
             // Both errors omit the value, which may be a password.

@@ -207,7 +207,8 @@ final class Leases implements PrefetchWindow.Held {
         return held.size() - settling;
     }
 
-    long untakenBytes() {
+    @Override
+    public long untakenBytes() {
         return untakenBytes;
     }
 

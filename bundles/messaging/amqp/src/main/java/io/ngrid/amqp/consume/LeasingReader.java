@@ -7,6 +7,7 @@ import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.selector.Selector;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.QueueElement;
 import io.ngrid.spi.callback.LoopThread;
 import io.ngrid.spi.gateway.GatewayNode;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * turns whatever their credit. The size of an element is unknown until it arrives, so reads are sized by the previous one.
  */
 final class LeasingReader implements QueueReader {
-    private static final int MAX_READ = 256;
+    private static final int MAX_READ = DistributedQueue.MAX_RECEIVE;
     private static final int READ_BYTES = 1 << 20;
     private static final int MAX_PAGE = 256;
     private static final Duration WAIT = Duration.ofMinutes(1);

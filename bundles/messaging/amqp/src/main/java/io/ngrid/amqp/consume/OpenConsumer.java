@@ -11,8 +11,10 @@ import io.ngrid.amqp.transaction.Transactions;
 import io.ngrid.amqp.transaction.Work;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.Names;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /** An open consumer or browser. It passes the link's events to the dispatcher and the outcome handler. Use it only on the connection's loop. */
 final class OpenConsumer {
+    /** Tells NGrid's factory that {@link PrefetchWindow} limits the link in bytes, so that it can grant more credit. */
+    private static final Symbol LIMITS_PREFETCH = Symbol.valueOf("ngrid-limits-prefetch");
+
     private final Client client;
     private final Transactions transactions;
     private final Sender link;
@@ -92,6 +97,11 @@ final class OpenConsumer {
         link.setReceiverSettleMode(link.getRemoteReceiverSettleMode());
         link.creditStateUpdateHandler(client.guarded(link, ignored -> onFlow()));
         link.deliveryStateUpdatedHandler(client.guarded(link, this::onDisposition));
+        if (client.dialect() == Dialect.NGRID_JMS && competes(link, feed)) {
+            Map<Symbol, Object> properties = new HashMap<>(Objects.requireNonNullElse(link.getProperties(), Map.of()));
+            properties.put(LIMITS_PREFETCH, true);
+            link.setProperties(properties);
+        }
         link.open();
         onFlow(); // credit may have come with the attach
         return this;

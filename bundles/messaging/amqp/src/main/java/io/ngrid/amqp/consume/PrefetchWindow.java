@@ -37,6 +37,17 @@ final class PrefetchWindow {
     private static final int BACKLOG_SHARE = 8;
     private static final int MAX_WINDOW = 1 << 20;
 
+    /** NGrid's factory gets more messages than this only if its application takes them within {@link #LOOKAHEAD}. */
+    private static final int ORDINARY_WINDOW = 100;
+
+    private static final Duration LOOKAHEAD = Duration.ofMillis(100);
+
+    /** The average time per message covers roughly this number of messages. */
+    private static final int AVERAGED_MESSAGES = 256;
+
+    /** NGrid's factory gets no further read while its untaken messages have this size. */
+    private static final long MAX_UNTAKEN_BYTES = 4 << 20;
+
     /** The messages that the consumer holds. */
     interface Held {
         /** Returns the number of messages without a report. */
@@ -44,6 +55,8 @@ final class PrefetchWindow {
 
         /** Returns that number, plus the messages that the application has taken and not finished. */
         int unfinished();
+
+        long untakenBytes();
 
         boolean hasSuspect();
     }
@@ -98,6 +111,9 @@ final class PrefetchWindow {
     private Supply supply = Supply.SUFFICIENT;
     private Reporting reporting = Reporting.UNKNOWN;
     private int size = 1;
+
+    /** The moving average of the time per message, including the application's sends and commits. */
+    private long averageNanos = LOOKAHEAD.toNanos() / ORDINARY_WINDOW;
 
     /** When the application could begin its current message, and the session's server time at that moment. */
     private long beganNanos;
@@ -190,11 +206,18 @@ final class PrefetchWindow {
      * @param stillHeld whether the application has only taken the message
      */
     void reported(boolean stillHeld) {
-        size = nextSize();
+        averageNanos += (Math.min(loop.nanoTime() - beganNanos, BUSY.toNanos()) - averageNanos) / AVERAGED_MESSAGES;
+        size = Math.min(nextSize(), maxSize());
         phase = phase == Phase.BURST_BEGUN ? Phase.BURST_TAKEN : Phase.STEADY;
         supply = paced && held.untaken() == 0 && source.readyCount() > 0 ? Supply.STARVED : Supply.SUFFICIENT;
         reporting = stillHeld || reportsTaking() ? Reporting.WHEN_TAKEN : Reporting.WHEN_FINISHED;
         restartClock();
+    }
+
+    private int maxSize() {
+        return dialect == Dialect.NGRID_JMS
+                ? (int) Math.max(ORDINARY_WINDOW, LOOKAHEAD.toNanos() / averageNanos)
+                : MAX_WINDOW;
     }
 
     private int nextSize() {
@@ -245,6 +268,7 @@ final class PrefetchWindow {
         // A client that reports each message frees its window steadily.
         // Refilling it in halves avoids a log entry for each message.
         boolean refillsLater = (reportsTaking() || dialect == Dialect.NGRID_JMS) && inUse > size / 2;
+        refillsLater |= dialect == Dialect.NGRID_JMS && held.untakenBytes() >= MAX_UNTAKEN_BYTES;
         if (held.untaken() > 0 && refillNanos - loop.nanoTime() > 0) {
             refillsLater = true;
             wakeAt(refillNanos);

@@ -22,6 +22,7 @@ class PrefetchWindowTest implements PrefetchWindow.Held, PrefetchWindow.Source {
     private long receipt;
     private long serverNanos;
     private int wakeUps;
+    private int messageBytes;
     private PrefetchWindow window = window(Dialect.NGRID_JMS);
 
     private PrefetchWindow window(Dialect dialect) {
@@ -36,6 +37,11 @@ class PrefetchWindowTest implements PrefetchWindow.Held, PrefetchWindow.Source {
     @Override
     public int unfinished() {
         return untaken + taken;
+    }
+
+    @Override
+    public long untakenBytes() {
+        return (long) untaken * messageBytes;
     }
 
     @Override
@@ -120,6 +126,25 @@ class PrefetchWindowTest implements PrefetchWindow.Held, PrefetchWindow.Source {
         assertThat(window.room(false) == 0).isEqualTo(waits);
         loop.advance(50);
         assertThat(window.room(false)).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1000, 1000000", "1, 100, 100", "40, 100, 100"})
+    void onlyAVeryQuickApplicationGetsMoreThanAHundredMessages(int handlerMillis, int least, int most) {
+        drain(20, 1, 0);
+        drain(30, 1, handlerMillis);
+        assertThat(window.room(false)).isBetween(least, most);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NGRID_JMS, 41943, true", "NGRID_JMS, 41944, false", "QPID_JMS, 41944, true"})
+    void theFactoryGetsNothingWhileItHasFourMebibytes(Dialect dialect, int bytes, boolean getsMore) {
+        window = window(dialect);
+        drain(20, 1, 0);
+        messageBytes = bytes;
+        assertThat(refill(1)).isEqualTo(100);
+        assertThat(window.room(false) > 0).isEqualTo(getsMore);
+        assertThat(window.room(true)).isPositive();
     }
 
     @Test

@@ -34,7 +34,7 @@ record Addresses(List<URI> servers, Map<String, String> jms, Map<String, String>
         List<URI> servers =
                 Arrays.stream(parts[0].split(",", -1)).map(Addresses::server).toList();
 
-        Map<String, String> jms = new TreeMap<>(SingleUseFactory.ORDER);
+        Map<String, String> jms = new TreeMap<>();
         jms.putAll(SingleUseFactory.DEFAULTS);
         // With these, a client leaves a frozen node, and skips it, within 15 s. Proton can take twice its idle timeout.
         jms.put("connectTimeout", "5000");

@@ -154,17 +154,21 @@ final class ConsumerBuffer {
         if (isAutomatic()) {
             inListener = message;
 
-            acknowledgeLater(message, ACK_TYPE.DELIVERED);
+            later(() -> link.acknowledge(message.original, ACK_TYPE.DELIVERED));
             return;
         }
-        onIoThread(result -> {
+        later(() -> {
             Received received = new Received();
             received.setSectionNumber(UnsignedInteger.ZERO);
             received.setSectionOffset(UnsignedLong.ZERO);
             ((Delivery) message.original.getProviderHint()).disposition(received);
             link.acknowledge(message.original, ACK_TYPE.DELIVERED);
-            result.onSuccess();
         });
+        if (message.getMessage().getFacade().isRedelivered()) {
+            // This message may have crashed earlier consumers, so the report must be written before it can crash this
+            // one.
+            onIoThread(AsyncResult::onSuccess);
+        }
     }
 
     /** Returns a message that a listener has left unfinished, and all after it. The result is false for any other message. */
@@ -231,7 +235,7 @@ final class ConsumerBuffer {
             onIoThread(this::restoreCredit);
         }
         if (outcome == ACK_TYPE.ACCEPTED && toleratesLostAcks()) {
-            acknowledgeLater(message, outcome);
+            later(() -> link.acknowledge(message.original, outcome));
             return !isLost();
         }
         return acknowledge(message, outcome);
@@ -270,9 +274,9 @@ final class ConsumerBuffer {
     }
 
     /** Later requests of this connection run after it, because they use the same thread. */
-    private void acknowledgeLater(Prefetched message, ACK_TYPE type) {
+    private void later(Runnable acknowledgement) {
         synchronized (this) {
-            pending.add(() -> link.acknowledge(message.original, type));
+            pending.add(acknowledgement);
             if (pending.size() > 1) {
                 return;
             }

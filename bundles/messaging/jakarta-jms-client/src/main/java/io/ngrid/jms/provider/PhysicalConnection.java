@@ -2,6 +2,7 @@ package io.ngrid.jms.provider;
 
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
 import org.apache.qpid.jms.meta.JmsConsumerId;
+import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.apache.qpid.jms.meta.JmsResource;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderException;
@@ -30,32 +32,70 @@ final class PhysicalConnection extends AmqpProvider {
     /** A server accepts 100 levels within a section. Proton-J refuses more than 32 by default. */
     private static final int MAX_NESTING = 256;
 
+    private static final class Socket extends NettyTcpTransport {
+        private final InetAddress ip;
+
+        /** Belongs to the I/O thread. */
+        boolean defersFlushes;
+
+        Socket(URI server, InetAddress ip, TransportOptions options) {
+            super(server, options, server.getScheme().equals("amqps"));
+            this.ip = ip;
+        }
+
+        @Override
+        protected String getRemoteHost() {
+            return ip.getHostAddress();
+        }
+
+        @Override
+        protected void addAdditionalHandlers(ChannelPipeline pipeline) {
+            if (isSecure()) {
+                pipeline.get(SslHandler.class)
+                        .setHandshakeTimeoutMillis(getTransportOptions().getConnectTimeout());
+            }
+        }
+
+        @Override
+        public void flush() throws IOException {
+            if (!defersFlushes) {
+                super.flush();
+            }
+        }
+
+        void runWithOneFlush(Runnable task) {
+            defersFlushes = true;
+            try {
+                task.run();
+            } finally {
+                defersFlushes = false;
+                channel.flush();
+            }
+        }
+    }
+
+    final SendQueue sendQueue = new SendQueue(this);
+
+    private final Socket socket;
     private volatile boolean loggedIn;
     private volatile boolean closing;
+    private volatile boolean resizesBuffers;
 
-    private PhysicalConnection(URI server, NettyTcpTransport transport, ProviderFutureFactory futures) {
-        super(server, transport, futures);
+    private PhysicalConnection(URI server, Socket socket, ProviderFutureFactory futures) {
+        super(server, socket, futures);
+        this.socket = socket;
     }
 
     /** @param server has the name against which a certificate is verified */
     static PhysicalConnection to(
             URI server, InetAddress ip, Map<String, String> options, ProviderFutureFactory futures) {
-        TransportOptions socket = ServerOptions.apply(options, "transport.", new TransportOptions());
-        NettyTcpTransport transport =
-                new NettyTcpTransport(server, socket, server.getScheme().equals("amqps")) {
-                    @Override
-                    protected String getRemoteHost() {
-                        return ip.getHostAddress();
-                    }
+        Socket socket = new Socket(server, ip, ServerOptions.apply(options, "transport.", new TransportOptions()));
+        return ServerOptions.apply(options, "amqp.", new PhysicalConnection(server, socket, futures));
+    }
 
-                    @Override
-                    protected void addAdditionalHandlers(ChannelPipeline pipeline) {
-                        if (isSecure()) {
-                            pipeline.get(SslHandler.class).setHandshakeTimeoutMillis(socket.getConnectTimeout());
-                        }
-                    }
-                };
-        return ServerOptions.apply(options, "amqp.", new PhysicalConnection(server, transport, futures));
+    /** Runs a task on the I/O thread. Qpid JMS would flush the socket after each of its sends. */
+    void executeWithOneFlush(Runnable task) {
+        scheduleExecuteAndPump(() -> socket.runWithOneFlush(task));
     }
 
     /** Configures the current thread's decoder. */
@@ -69,13 +109,27 @@ final class PhysicalConnection extends AmqpProvider {
         if (!loggedIn) {
             super.connect(info);
             loggedIn = true;
+            resizesBuffers = info.getPrefetchPolicy() instanceof DefaultPrefetch;
             scheduleExecuteAndPump(PhysicalConnection::allowNesting);
         }
     }
 
     @Override
     public void create(JmsResource resource, AsyncResult request) throws ProviderException {
-        Request.transmit(request, result -> super.create(resource, result));
+        Request.transmit(request, result -> super.create(resource, resizing(resource, result)));
+    }
+
+    private AsyncResult resizing(JmsResource resource, AsyncResult creation) {
+        if (!resizesBuffers || !(resource instanceof JmsConsumerInfo consumer)) {
+            return creation;
+        }
+        return new WrappedAsyncResult(creation) {
+            @Override
+            public void onSuccess() {
+                DefaultPrefetch.resize(consumer);
+                super.onSuccess();
+            }
+        };
     }
 
     @Override
@@ -117,6 +171,7 @@ final class PhysicalConnection extends AmqpProvider {
     @Override
     public void close() {
         closing = true;
+        sendQueue.close();
         try {
             if (loggedIn && getTransport().isConnected()) {
                 scheduleExecuteAndPump(this::markAsLost);

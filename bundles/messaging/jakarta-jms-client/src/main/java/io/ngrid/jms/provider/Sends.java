@@ -3,6 +3,7 @@ package io.ngrid.jms.provider;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsProducerId;
 import org.apache.qpid.jms.meta.JmsProducerInfo;
@@ -24,6 +25,7 @@ final class Sends {
     private final Resources resources;
     private final Acknowledgements acknowledgements;
     private final PipelinedSends pipelined;
+    private final AtomicLong dispatchIds = new AtomicLong();
 
     /** The producers whose links the server has closed or refused. They stay open, because frameworks cache them. */
     private final Map<JmsResourceId, JmsProducerInfo> detached = new ConcurrentHashMap<>();
@@ -75,11 +77,42 @@ final class Sends {
                 .orInterrupt(Limit.INTERRUPT_GRACE);
         attachIfDetached(producer, limit);
 
+        // A session finds a completion listener by this ID, which Qpid JMS counts for each producer separately.
+        envelope.setDispatchId(dispatchIds.incrementAndGet());
         AsyncResult result = request;
         if (!acknowledgements.isTransacted(session) && !envelope.isCompletionRequired() && !envelope.isPresettle()) {
             result = envelope.isSendAsync() ? pipelined.track(envelope, request) : new MarkedSend(envelope, request);
         }
-        Request send = new Request(result::onSuccess, () -> {});
+        boolean mayQueue =
+                envelope.isCompletionRequired() && !envelope.isPresettle() && !acknowledgements.isTransacted(session);
+        if (producer.getProviderHint() instanceof AmqpFixedProducer link) {
+            if (mayQueue && queueOf(link).offer(link, envelope, result)) {
+                return;
+            }
+            queueOf(link).forgetCredit(link);
+        }
+        transmit(envelope, result, limit, mayQueue, transmission);
+    }
+
+    private static SendQueue queueOf(AmqpFixedProducer link) {
+        return ((PhysicalConnection) link.getSession().getProvider()).sendQueue;
+    }
+
+    /** @param readsCredit whether the producer's next sends may be queued */
+    private void transmit(
+            JmsOutboundMessageDispatch envelope,
+            AsyncResult result,
+            Limit limit,
+            boolean readsCredit,
+            Lifetime.Call transmission)
+            throws ProviderException {
+        Runnable onSuccess = () -> {
+            if (readsCredit && envelope.getProducerId().getProviderHint() instanceof AmqpFixedProducer link) {
+                queueOf(link).readCredit(link);
+            }
+            result.onSuccess();
+        };
+        Request send = new Request(onSuccess, () -> {});
         ProviderException failure = send.await(lifetime, limit, transmission);
         if (failure != null) {
             failure = explained(envelope, send.transmissions(), failure);

@@ -3,6 +3,7 @@ package io.ngrid.jms.provider;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.qpid.jms.JmsConnectionExtensions;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.provider.Provider;
@@ -10,15 +11,14 @@ import org.apache.qpid.jms.util.PropertyUtil;
 
 /** A factory of Qpid JMS for one connection on a {@link NGridProvider}. */
 public final class SingleUseFactory extends JmsConnectionFactory {
-    /** The options, without their prefix, in which NGrid's factories differ from Qpid JMS. */
+    /** The options, without their prefix, in which NGrid's factories differ from Qpid JMS. {@link DefaultPrefetch} has one more. */
     public static final Map<String, String> DEFAULTS = Map.of(
             "deserializationPolicy.allowList",
             "java.lang,java.math,java.time,java.util",
             // Otherwise a non-persistent send returns before NGrid has accepted the message.
             "forceSyncSend",
             "true",
-            "prefetchPolicy.all",
-            "100",
+
             // It applies if the application limits redeliveries, and makes a dead letter.
             "redeliveryPolicy.outcome",
             "REJECTED",
@@ -27,7 +27,7 @@ public final class SingleUseFactory extends JmsConnectionFactory {
             "false");
 
     /** Sorts options in the order in which they must be applied: the first two limit or overwrite more specific ones. */
-    public static final Comparator<String> ORDER = Comparator.comparing(
+    private static final Comparator<String> ORDER = Comparator.comparing(
                     (String option) -> !option.equals("prefetchPolicy.maxPrefetchSize"))
             .thenComparing(option -> !option.equals("prefetchPolicy.all"))
             .thenComparing(Comparator.naturalOrder());
@@ -36,11 +36,17 @@ public final class SingleUseFactory extends JmsConnectionFactory {
 
     private final transient NGridProvider provider;
 
-    /** @param options valid options, including the defaults, in their {@link #ORDER} */
+    /** @param options valid options, including the defaults */
     public SingleUseFactory(NGridProvider provider, Map<String, String> options) {
         super("failover://ngrid");
         this.provider = provider;
-        PropertyUtil.setProperties(this, options);
+        Map<String, String> all = new TreeMap<>(ORDER);
+        all.put("prefetchPolicy.all", String.valueOf(DefaultPrefetch.MESSAGES));
+        all.putAll(options);
+        PropertyUtil.setProperties(this, all);
+        if (options.keySet().stream().noneMatch(option -> option.startsWith("prefetchPolicy."))) {
+            setPrefetchPolicy(new DefaultPrefetch());
+        }
         setExtension(
                 JmsConnectionExtensions.AMQP_OPEN_PROPERTIES.toString(),
                 (connection, server) -> Map.of("ngrid-jms", 1));
