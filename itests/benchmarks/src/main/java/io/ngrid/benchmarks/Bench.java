@@ -7,6 +7,7 @@ import io.ngrid.benchmarks.cluster.KeysBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.cluster.TopicsBench;
+import io.ngrid.benchmarks.everyday.Comparison;
 import io.ngrid.benchmarks.everyday.EverydayBench;
 import io.ngrid.benchmarks.peers.PeersBench;
 import io.ngrid.benchmarks.scale.Goal;
@@ -34,7 +35,7 @@ public final class Bench {
                    bench cluster [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--sustained [--skip TEXT]... [--first MILLIS] [--rabbitmq DIR]]
                    bench everyday [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
-                           [--karaf] [--fsync-delay]
+                           [--karaf | --release] [--fsync-delay]
                    bench peers [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--skip TEXT]... [--limit SECONDS] [--etcd FILE]
                    bench failover [--kills N] [--out DIR]
@@ -56,9 +57,10 @@ public final class Bench {
               many-queues  stop and start Karaf with 0, 1,000 and, without --quick, 10,000 queues, and time calls during
                            a checkpoint, at 1 ms per fsync. Needs Linux and a C compiler
               --sustained  a process per node and long rounds: workers, large elements, backlogs, JMS, Karaf and network delay,
-                           compared with RabbitMQ, Artemis, release 1.5.0 and two bare logs. Rounds take 10000 ms
+                           compared with RabbitMQ, Artemis, release 1.6.0 and two bare logs. Rounds take 10000 ms
                            (3000 with --quick)
               --karaf      also runs the JMS patterns inside Karaf
+              --release    compares the JMS patterns with release 1.6.0 instead of the brokers
               --fsync-delay  adds 2 ms to each fsync of all servers, as on cloud disks. Needs Linux and a C compiler
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);
@@ -208,14 +210,16 @@ public final class Bench {
 
     private static void everyday(List<String> remaining, List<String> only, Pace pace, Path out, String command)
             throws Exception {
-        boolean karaf = remaining.remove("--karaf");
+        Comparison comparison = remaining.remove("--release")
+                ? Comparison.RELEASE
+                : remaining.remove("--karaf") ? Comparison.BROKERS_AND_KARAF : Comparison.BROKERS;
         boolean delayed = remaining.remove("--fsync-delay");
         if (!remaining.isEmpty()) {
             throw usageError(USAGE);
         }
         EverydayBench bench;
         try {
-            bench = new EverydayBench(only, pace, karaf, delayed ? CLOUD_FSYNC_DELAY : Duration.ZERO, out);
+            bench = new EverydayBench(only, pace, comparison, delayed ? CLOUD_FSYNC_DELAY : Duration.ZERO, out);
         } catch (IllegalArgumentException e) {
             throw usageError("bench: " + e.getMessage());
         }

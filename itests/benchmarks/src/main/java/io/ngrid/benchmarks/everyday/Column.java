@@ -1,5 +1,6 @@
 package io.ngrid.benchmarks.everyday;
 
+import io.ngrid.benchmarks.cluster.Peer;
 import org.jspecify.annotations.Nullable;
 
 /** The systems that run the JMS patterns. */
@@ -9,7 +10,9 @@ enum Column {
     KARAF("in Karaf", SINGLE),
     ARTEMIS("Artemis pair", null),
     LEADER("3 nodes, leader", ARTEMIS),
-    FOLLOWER("3 nodes, follower", ARTEMIS);
+    FOLLOWER("3 nodes, follower", ARTEMIS),
+    RELEASE(Peer.NGRID_RELEASE.toString(), null),
+    BUILD("this build", RELEASE);
 
     private final String title;
     private final @Nullable Column baseline;
@@ -19,7 +22,7 @@ enum Column {
         this.baseline = baseline;
     }
 
-    /** What NGrid is compared with in this column, or null if this is another product. */
+    /** What NGrid is compared with in this column, or null if this is another product or release. */
     @Nullable
     Column baseline() {
         return baseline;

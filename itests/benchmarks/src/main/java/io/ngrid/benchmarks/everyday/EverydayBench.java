@@ -48,12 +48,11 @@ public final class EverydayBench {
      *
      * @param only substrings of the names of rows, or empty for all
      * @param pace how long to measure
-     * @param karaf whether to run the JMS patterns in Karaf too
      * @param fsyncDelay what to add to each fsync of all servers, or zero
      * @param out directory for results and temporary server data
      * @throws IllegalArgumentException if a substring matches nothing, or Karaf is needed and has not been built
      */
-    public EverydayBench(List<String> only, Pace pace, boolean karaf, Duration fsyncDelay, Path out) {
+    public EverydayBench(List<String> only, Pace pace, Comparison comparison, Duration fsyncDelay, Path out) {
         List<String> names = Stream.concat(Arrays.stream(JmsPattern.values()), Arrays.stream(Latency.values()))
                 .map(Object::toString)
                 .toList();
@@ -64,12 +63,8 @@ public final class EverydayBench {
             }
         }
         this.patterns = selected(JmsPattern.values(), only);
-        this.latencies = selected(Latency.values(), only);
-        this.columns = patterns.isEmpty()
-                ? List.of()
-                : Arrays.stream(Column.values())
-                        .filter(column -> karaf || column != Column.KARAF)
-                        .toList();
+        this.latencies = comparison == Comparison.RELEASE ? List.of() : selected(Latency.values(), only);
+        this.columns = patterns.isEmpty() ? List.of() : comparison.columns();
         this.pace = pace;
         this.fsyncDelay = fsyncDelay;
         this.out = out;

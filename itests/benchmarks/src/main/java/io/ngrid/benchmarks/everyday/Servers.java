@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,11 @@ final class Servers implements AutoCloseable {
     private Target open(Column column) throws Exception {
         return switch (column) {
             case SINGLE -> ngrid(start(column, new NGridProcesses(directory.resolve("single"), 1)), 0);
-            case LEADER -> ngrid(cluster, cluster.leader());
+            case RELEASE -> {
+                NGridProcesses nodes = start(column, NGridProcesses.ofLastRelease(directory.resolve("release")));
+                yield ngrid(nodes, nodes.leader(), new ReleasedClient()::factory);
+            }
+            case LEADER, BUILD -> ngrid(cluster, cluster.leader());
             case FOLLOWER -> ngrid(cluster, FOLLOWER);
             case KARAF -> {
                 KarafJmsProcess karaf = start("Karaf", new KarafJmsProcess(directory.resolve("karaf")));
@@ -89,10 +94,13 @@ final class Servers implements AutoCloseable {
     }
 
     private static Target ngrid(NGridProcesses nodes, int number) {
+        return ngrid(nodes, number, address -> new NGridConnectionFactory(address, NodeMain.GUEST, NodeMain.GUEST));
+    }
+
+    private static Target ngrid(NGridProcesses nodes, int number, Function<String, ConnectionFactory> factories) {
         String address = AMQP + nodes.serveAmqp(number);
-        ConnectionFactory waiting = new NGridConnectionFactory(address, NodeMain.GUEST, NodeMain.GUEST);
-        ConnectionFactory pipelined =
-                new NGridConnectionFactory(address + "?jms.forceSyncSend=false", NodeMain.GUEST, NodeMain.GUEST);
+        ConnectionFactory waiting = factories.apply(address);
+        ConnectionFactory pipelined = factories.apply(address + "?jms.forceSyncSend=false");
         return new Target(nodes, (pattern, destination, millis, backlog) -> {
             Meter meter = new Meter(millis, () -> logCounts(nodes));
             return pattern.measure(pattern.isPipelined() ? pipelined : waiting, destination, backlog, meter);

@@ -43,6 +43,11 @@ public class NGridProcesses extends Nodes {
         this.network = new Network(setup.isDelayed());
     }
 
+    /** Returns three nodes of the last release. */
+    public static NGridProcesses ofLastRelease(Path directory) {
+        return new NGridProcesses(directory, Setup.RELEASE);
+    }
+
     @Override
     public final void start() throws IOException {
         int[] ports = Ports.free(count);
