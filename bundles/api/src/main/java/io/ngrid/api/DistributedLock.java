@@ -45,8 +45,8 @@ public interface DistributedLock {
     Optional<HeldLock> tryAcquire();
 
     /**
-     * Acquires the lock, waiting for it up to the given time. The last attempt may take {@code operation.timeout}
-     * longer.
+     * Acquires the lock, waiting for it up to the given time. If the cluster is slow to respond, the call
+     * may exceed that time by twice {@code operation.timeout}.
      *
      * @param wait how long to wait; with zero or less, one attempt is made
      * @return the held lock, or an empty optional if it still has another holder

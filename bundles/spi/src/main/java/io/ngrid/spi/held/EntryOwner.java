@@ -1,6 +1,7 @@
 package io.ngrid.spi.held;
 
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.HeldEntry;
 import io.ngrid.api.Printable;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An application whose held entries end together. Thread-safe. */
 public final class EntryOwner {
-    private static final Duration MIN_LEASE = Duration.ofSeconds(1);
-    private static final Duration MAX_LEASE = Duration.ofHours(1);
 
     final HeldEntries all;
     private final Set<EntryHandle<?>> held = ConcurrentHashMap.newKeySet();
@@ -35,7 +34,7 @@ public final class EntryOwner {
      * @param map encodes the values, and must stay usable as long as the handle
      */
     public <K, V> HeldEntry<V> hold(DistributedMap<K, V> map, K key, V value, Duration lease) {
-        if (lease.compareTo(MIN_LEASE) < 0 || lease.compareTo(MAX_LEASE) > 0) {
+        if (lease.compareTo(DistributedLock.MIN_LEASE) < 0 || lease.compareTo(DistributedLock.MAX_LEASE) > 0) {
             throw new IllegalArgumentException(
                     "lease = " + Printable.duration(lease) + " is not allowed: 1 second to 1 hour");
         }

@@ -2,13 +2,13 @@ package io.ngrid.spi.held;
 
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.LogLimiter;
 import io.ngrid.spi.callback.TaskTimer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public final class HeldEntries implements AutoCloseable {
     final LongSupplier clock;
     final TaskTimer timer;
     final CallbackExecutor callbacks;
-    private final AtomicLong loggedSecond = new AtomicLong(Long.MIN_VALUE);
+    private final LogLimiter losses = new LogLimiter(60);
 
     // Guarded by this.
     private final Map<String, MapRenewal> maps = new HashMap<>();
@@ -66,12 +66,9 @@ public final class HeldEntries implements AutoCloseable {
         return !closed;
     }
 
-    /** An outage loses all entries at once, so this logs at most one per second. */
+    /** An outage loses all entries at once, so the number of warnings is limited. */
     void logLoss(String map, String cause) {
-        long second = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
-        if (loggedSecond.getAndSet(second) != second) {
-            LOG.warn("event=entry_lost map={}: a held entry is lost, because {}", map, cause);
-        }
+        losses.warn(LOG, "event=entry_lost map=" + map + ": a held entry is lost, because " + cause, null);
     }
 
     private synchronized List<MapRenewal> maps() {
