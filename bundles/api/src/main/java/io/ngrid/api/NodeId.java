@@ -29,7 +29,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
             if (isDigit(a.charAt(i)) && isDigit(b.charAt(j))) {
                 int endA = endOfDigits(a, i);
                 int endB = endOfDigits(b, j);
-                int order = compareNumbers(a.substring(i, endA), b.substring(j, endB));
+                int order = compareNumbers(a, i, endA, b, j, endB);
                 if (order != 0) {
                     return order;
                 }
@@ -60,18 +60,16 @@ public record NodeId(String value) implements Comparable<NodeId> {
         return end;
     }
 
-    private static int compareNumbers(String a, String b) {
-        String x = withoutLeadingZeros(a);
-        String y = withoutLeadingZeros(b);
-        return x.length() != y.length() ? Integer.compare(x.length(), y.length()) : x.compareTo(y);
-    }
-
-    private static String withoutLeadingZeros(String digits) {
-        int start = 0;
-        while (start < digits.length() - 1 && digits.charAt(start) == '0') {
-            start++;
+    /** Compares two runs of digits as if the shorter one had leading zeros. */
+    private static int compareNumbers(String a, int startA, int endA, String b, int startB, int endB) {
+        for (int place = Math.max(endA - startA, endB - startB); place > 0; place--) {
+            char x = endA - place < startA ? '0' : a.charAt(endA - place);
+            char y = endB - place < startB ? '0' : b.charAt(endB - place);
+            if (x != y) {
+                return Character.compare(x, y);
+            }
         }
-        return digits.substring(start);
+        return 0;
     }
 
     @Override

@@ -14,6 +14,9 @@ final class Tally {
     private final boolean countsSelf;
     final List<Progress> others;
 
+    /** Reused, because each event of the leader needs three results. */
+    private final long[] reached;
+
     /**
      * @param followers the progress of at least all voters other than the local node
      */
@@ -24,17 +27,16 @@ final class Tally {
                 .filter(voter -> !voter.equals(self))
                 .map(followers::get)
                 .toList();
+        reached = new long[others.size() + (countsSelf ? 1 : 0)];
     }
 
     /** Returns the highest value that {@code count} voters have reached, whether or not they are connected. */
     long reachedBy(int count, long own, ToLongFunction<Progress> value) {
-        long[] reached = new long[others.size() + (countsSelf ? 1 : 0)];
-        int next = 0;
-        for (Progress other : others) {
-            reached[next++] = value.applyAsLong(other);
+        for (int i = 0; i < others.size(); i++) {
+            reached[i] = value.applyAsLong(others.get(i));
         }
         if (countsSelf) {
-            reached[next] = own;
+            reached[others.size()] = own;
         }
         Arrays.sort(reached);
         return reached[reached.length - count];

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -155,6 +156,9 @@ public final class ByteReader {
 
     public List<Long> longs() {
         int count = length(Integer.MAX_VALUE);
+        if (count == 0) {
+            return Collections.emptyList();
+        }
         List<Long> values = new ArrayList<>(count);
         long previous = 0;
         for (int i = 0; i < count; i++) {

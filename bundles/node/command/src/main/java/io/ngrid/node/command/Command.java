@@ -51,7 +51,11 @@ public sealed interface Command {
 
         /** The number of operations. */
         public int count() {
-            return steps.stream().mapToInt(Step::count).sum();
+            int count = 0;
+            for (Step step : steps) {
+                count += step.count();
+            }
+            return count;
         }
     }
 

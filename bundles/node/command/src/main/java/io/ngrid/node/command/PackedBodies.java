@@ -10,8 +10,11 @@ import java.util.List;
  * @param bounds the start offset of each body, followed by the end offset of the last
  */
 public record PackedBodies(byte[] data, int[] bounds) {
-    /** Copies bodies into one array. */
+    /** Copies bodies into one array. A single body is shared instead. */
     public static PackedBodies of(List<byte[]> bodies) {
+        if (bodies.size() == 1) {
+            return new PackedBodies(bodies.get(0), new int[] {0, bodies.get(0).length});
+        }
         int[] bounds = new int[bodies.size() + 1];
         for (int i = 0; i < bodies.size(); i++) {
             bounds[i + 1] = Math.addExact(bounds[i], bodies.get(i).length);

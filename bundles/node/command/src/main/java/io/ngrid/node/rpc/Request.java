@@ -100,9 +100,11 @@ public sealed interface Request {
 
         @Override
         public long bytes() {
-            return command.steps().stream()
-                    .mapToLong(step -> step.count() * OVERHEAD_BYTES + step.bytes())
-                    .sum();
+            long bytes = 0;
+            for (Command.Step step : command.steps()) {
+                bytes += step.count() * OVERHEAD_BYTES + step.bytes();
+            }
+            return bytes;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.node.rpc;
 
 import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.message.ClientRequest;
 import java.nio.ByteBuffer;
@@ -16,6 +17,9 @@ import java.util.function.IntPredicate;
  * A write that is resent or was triggered by a wake is sent alone. Event loop only.
  */
 public final class WriteBatcher {
+
+    /** No node copies the body of an offer out of a batch, so even a single offer of this size is sent as one. */
+    private static final int MIN_SHARED_OFFER_BYTES = 512;
 
     private final long maxBytes;
     private final IntPredicate hasLevel;
@@ -74,7 +78,10 @@ public final class WriteBatcher {
 
     public void flush() {
         if (!buffered.isEmpty()) {
-            boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= ClientRequest.LARGE_BYTES
+            int minBytes = buffered.get(0).action() instanceof QueueAction.Offer
+                    ? MIN_SHARED_OFFER_BYTES
+                    : ClientRequest.LARGE_BYTES;
+            boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= minBytes
                     && bytes <= maxBytes
                     && hasLevel.test(FeatureLevel.SHARED_BATCHES);
             Request next = buffered.size() == 1 && !shared ? buffered.get(0) : Request.Batch.of(buffered, shared);

@@ -81,6 +81,9 @@ public final class NodeOperations {
      * @return the earliest remaining deadline
      */
     long tick(long appliedIndex, long now) {
+        if (statusRequests.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
         long next = Long.MAX_VALUE;
         for (StatusRequest request : List.copyOf(statusRequests)) {
             if (request.index <= appliedIndex || request.deadlineNanos - now <= 0) {

@@ -76,10 +76,12 @@ public final class Checkpointer {
 
     /** Completes satisfied requests, and returns whether any remaining request is for an applied index. */
     private boolean isRequested(long index, long appliedIndex) {
+        if (requests.isEmpty()) { // on every turn, the lambdas would be allocated
+            return false;
+        }
         requests.removeIf(
                 pending -> pending.reached.isDone() || pending.index <= index && pending.reached.complete(null));
-        // This runs on every turn, and even an empty stream allocates.
-        return !requests.isEmpty() && requests.stream().anyMatch(pending -> pending.index <= appliedIndex);
+        return requests.stream().anyMatch(pending -> pending.index <= appliedIndex);
     }
 
     /**

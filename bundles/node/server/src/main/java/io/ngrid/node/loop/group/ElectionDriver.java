@@ -64,11 +64,12 @@ final class ElectionDriver {
 
     /** Updates the core's view of the log and the state hash, so that heartbeats and votes are never stale. */
     void reportProgress() {
-        ElectionEvent.LogChanged current =
-                new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.releaseIndex);
-        if (!current.equals(reportedLog)) {
-            reportedLog = current;
-            execute(core.handle(current, state.now));
+        if (reportedLog == null
+                || !log.last().equals(reportedLog.last())
+                || state.commitIndex != reportedLog.commitIndex()
+                || state.releaseIndex != reportedLog.releaseIndex()) {
+            reportedLog = new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.releaseIndex);
+            execute(core.handle(reportedLog, state.now));
         }
         if (!context.agreement().advertised().equals(reportedHash)) {
             reportedHash = context.agreement().advertised();

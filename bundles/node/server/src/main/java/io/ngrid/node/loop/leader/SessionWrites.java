@@ -60,7 +60,9 @@ final class SessionWrites {
     }
 
     void advanceFloor(long floor) {
-        readEmpty.headSet(floor).clear();
+        if (!readEmpty.isEmpty()) {
+            readEmpty.headSet(floor).clear();
+        }
     }
 
     /** Whether all sequences of a session in a range are executed or closed in the state [S1]. */

@@ -13,6 +13,7 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
 import io.ngrid.spi.Member;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +80,15 @@ final class WriteSequencer {
         Command.Batch command = batch.command();
         SessionWrites session = session(command.session(), command.floor(), state);
         boolean inOrder = !session.reading && command.first() > session.readUpTo;
-        WriteCost cost = inOrder ? admittedCost(command, state) : null;
-        if (cost == null || command.steps().stream().allMatch(step -> looksEmpty(step.action(0), state))) {
+        List<Action> firsts = new ArrayList<>(command.steps().size()); // each of them may copy a body
+        boolean allLookEmpty = true;
+        for (Command.Step step : command.steps()) {
+            Action first = step.action(0);
+            firsts.add(first);
+            allLookEmpty = allLookEmpty && looksEmpty(first, state);
+        }
+        WriteCost cost = inOrder ? admittedCost(command, firsts, state) : null;
+        if (cost == null || allLookEmpty) {
             batch.writes().forEach(write -> write(from, write, state));
         } else if (gate.admitOrQueue(from, batch)) {
             if (!reserveResults(command, session.results, state)) {
@@ -99,9 +107,12 @@ final class WriteSequencer {
                     resultSizes.proposed(single.action(), session.lastProposal);
                 }
             }
-            for (Command.Step step :
-                    command.steps().subList(0, Math.min(command.steps().size(), ExpectedElements.MAX_OFFERS))) {
-                wakes.offered(session.lastProposal, step.action(0), step.count(), state);
+            for (int i = 0; i < Math.min(firsts.size(), ExpectedElements.MAX_OFFERS); i++) {
+                wakes.offered(
+                        session.lastProposal,
+                        firsts.get(i),
+                        command.steps().get(i).count(),
+                        state);
             }
         }
     }
@@ -137,12 +148,13 @@ final class WriteSequencer {
     }
 
     /** The cost of a batch, or null if its writes must be checked one at a time. */
-    private @Nullable WriteCost admittedCost(Command.Batch command, GridState state) {
+    private @Nullable WriteCost admittedCost(Command.Batch command, List<Action> firsts, GridState state) {
         long growth = 0;
         long bytes = 0;
         long copies = 0;
-        for (Command.Step step : command.steps()) {
-            Action action = step.action(0);
+        for (int i = 0; i < firsts.size(); i++) {
+            Command.Step step = command.steps().get(i);
+            Action action = firsts.get(i);
             WriteCost first = WriteCost.of(state, action);
             if (check(state, action, first, false) != null) {
                 return null;
