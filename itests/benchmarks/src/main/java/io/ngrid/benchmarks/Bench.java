@@ -7,7 +7,6 @@ import io.ngrid.benchmarks.cluster.KeysBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.cluster.TopicsBench;
-import io.ngrid.benchmarks.everyday.Comparison;
 import io.ngrid.benchmarks.everyday.EverydayBench;
 import io.ngrid.benchmarks.peers.PeersBench;
 import io.ngrid.benchmarks.scale.Goal;
@@ -35,7 +34,7 @@ public final class Bench {
                    bench cluster [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--sustained [--skip TEXT]... [--first MILLIS] [--rabbitmq DIR]]
                    bench everyday [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
-                           [--karaf | --release] [--fsync-delay]
+                           [--karaf | --release JAR] [--fsync-delay]
                    bench peers [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--skip TEXT]... [--limit SECONDS] [--etcd FILE]
                    bench failover [--kills N] [--out DIR]
@@ -60,7 +59,7 @@ public final class Bench {
                            compared with RabbitMQ, Artemis, release 1.6.0 and two bare logs. Rounds take 10000 ms
                            (3000 with --quick)
               --karaf      also runs the JMS patterns inside Karaf
-              --release    compares the JMS patterns with release 1.6.0 instead of the brokers
+              --release JAR  compares the JMS patterns with release 1.6.0, whose ngrid-jakarta-jms-client is JAR
               --fsync-delay  adds 2 ms to each fsync of all servers, as on cloud disks. Needs Linux and a C compiler
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);
@@ -210,16 +209,21 @@ public final class Bench {
 
     private static void everyday(List<String> remaining, List<String> only, Pace pace, Path out, String command)
             throws Exception {
-        Comparison comparison = remaining.remove("--release")
-                ? Comparison.RELEASE
-                : remaining.remove("--karaf") ? Comparison.BROKERS_AND_KARAF : Comparison.BROKERS;
+        boolean karaf = remaining.remove("--karaf");
+        String release = karaf ? null : option(remaining, "--release");
         boolean delayed = remaining.remove("--fsync-delay");
         if (!remaining.isEmpty()) {
             throw usageError(USAGE);
         }
         EverydayBench bench;
         try {
-            bench = new EverydayBench(only, pace, comparison, delayed ? CLOUD_FSYNC_DELAY : Duration.ZERO, out);
+            bench = new EverydayBench(
+                    only,
+                    pace,
+                    karaf,
+                    release == null ? null : Path.of(release),
+                    delayed ? CLOUD_FSYNC_DELAY : Duration.ZERO,
+                    out);
         } catch (IllegalArgumentException e) {
             throw usageError("bench: " + e.getMessage());
         }

@@ -28,10 +28,7 @@ public enum Peer {
     /** Waits for two of three disks, but has no elections, state, sessions or recovery. */
     BARE("bare log", BareCluster::new);
 
-    /** The files of {@link #NGRID_RELEASE}. */
-    public static final Path RELEASE_FILES = Path.of("itests/processes/src/test/resources/level-11-5224576e");
-
-    private static final Path RELEASE_JARS = RELEASE_FILES.resolve("jars");
+    private static final Path RELEASE_JARS = Path.of("itests/processes/src/test/resources/level-11-5224576e/jars");
 
     @FunctionalInterface
     interface Starter {

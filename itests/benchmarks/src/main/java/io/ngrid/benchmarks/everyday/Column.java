@@ -1,6 +1,8 @@
 package io.ngrid.benchmarks.everyday;
 
 import io.ngrid.benchmarks.cluster.Peer;
+import java.util.EnumSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The systems that run the JMS patterns. */
@@ -20,6 +22,14 @@ enum Column {
     Column(String title, @Nullable Column baseline) {
         this.title = title;
         this.baseline = baseline;
+    }
+
+    static List<Column> of(boolean karaf, boolean release) {
+        return release
+                ? List.of(RELEASE, BUILD)
+                : EnumSet.range(ACTIVEMQ, FOLLOWER).stream()
+                        .filter(column -> karaf || column != KARAF)
+                        .toList();
     }
 
     /** What NGrid is compared with in this column, or null if this is another product or release. */

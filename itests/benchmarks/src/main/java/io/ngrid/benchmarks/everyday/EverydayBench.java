@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the {@link JmsPattern}s and the {@link Latency} rows in interleaved rounds.
@@ -41,6 +42,7 @@ public final class EverydayBench {
     private final Pace pace;
     private final Duration fsyncDelay;
     private final Path out;
+    private final @Nullable Path releasedClient;
     private final Progress progress = new Progress();
 
     /**
@@ -48,11 +50,14 @@ public final class EverydayBench {
      *
      * @param only substrings of the names of rows, or empty for all
      * @param pace how long to measure
+     * @param karaf whether the patterns also run inside Karaf
+     * @param releasedClient the JMS client library of the last release, to compare with that release instead of the brokers
      * @param fsyncDelay what to add to each fsync of all servers, or zero
      * @param out directory for results and temporary server data
      * @throws IllegalArgumentException if a substring matches nothing, or Karaf is needed and has not been built
      */
-    public EverydayBench(List<String> only, Pace pace, Comparison comparison, Duration fsyncDelay, Path out) {
+    public EverydayBench(
+            List<String> only, Pace pace, boolean karaf, @Nullable Path releasedClient, Duration fsyncDelay, Path out) {
         List<String> names = Stream.concat(Arrays.stream(JmsPattern.values()), Arrays.stream(Latency.values()))
                 .map(Object::toString)
                 .toList();
@@ -63,8 +68,9 @@ public final class EverydayBench {
             }
         }
         this.patterns = selected(JmsPattern.values(), only);
-        this.latencies = comparison == Comparison.RELEASE ? List.of() : selected(Latency.values(), only);
-        this.columns = patterns.isEmpty() ? List.of() : comparison.columns();
+        this.latencies = releasedClient != null ? List.of() : selected(Latency.values(), only);
+        this.columns = patterns.isEmpty() ? List.of() : Column.of(karaf, releasedClient != null);
+        this.releasedClient = releasedClient;
         this.pace = pace;
         this.fsyncDelay = fsyncDelay;
         this.out = out;
@@ -91,7 +97,7 @@ public final class EverydayBench {
         List<String> header = new ArrayList<>(List.of(Bench.header(command, out, pace.rounds(), pace.roundMillis())));
         FsyncDelay delay = fsyncDelay.isZero() ? null : FsyncDelay.compile(data, fsyncDelay);
         EverydayReport report = new EverydayReport(columns);
-        try (Servers servers = new Servers(data, delay, progress)) {
+        try (Servers servers = new Servers(data, delay, releasedClient, progress)) {
             servers.start(columns);
             header.addAll(servers.notes());
             warmUp(servers);

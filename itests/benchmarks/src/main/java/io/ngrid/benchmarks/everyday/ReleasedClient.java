@@ -1,25 +1,17 @@
 package io.ngrid.benchmarks.everyday;
 
-import io.ngrid.benchmarks.cluster.Peer;
 import io.ngrid.benchmarks.sustained.node.NodeMain;
 import io.ngrid.jms.client.NGridConnectionFactory;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Loads the JMS client library of the last release beside that of this build. */
 final class ReleasedClient extends URLClassLoader {
-    ReleasedClient() throws IOException {
-        super(new URL[0], ClassLoader.getPlatformClassLoader());
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Peer.RELEASE_FILES.resolve("client"), "*.jar")) {
-            for (Path jar : jars) {
-                addURL(jar.toUri().toURL());
-            }
-        }
+    ReleasedClient(Path jar) throws IOException {
+        super(new URL[] {jar.toRealPath().toUri().toURL()}, ClassLoader.getPlatformClassLoader());
     }
 
     ConnectionFactory factory(String address) {
@@ -28,7 +20,7 @@ final class ReleasedClient extends URLClassLoader {
                     .getConstructor(String.class, String.class, String.class)
                     .newInstance(address, NodeMain.GUEST, NodeMain.GUEST);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("cannot load the client in " + Peer.RELEASE_FILES, e);
+            throw new LinkageError("cannot load the client in " + getURLs()[0], e);
         }
     }
 

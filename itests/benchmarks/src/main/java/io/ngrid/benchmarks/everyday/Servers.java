@@ -38,13 +38,15 @@ final class Servers implements AutoCloseable {
 
     private final Path directory;
     private final @Nullable FsyncDelay delay;
+    private final @Nullable Path releasedClient;
     private final Progress progress;
     private final NGridProcesses cluster;
     private final List<Nodes> started = new ArrayList<>();
     private final Map<Column, Target> targets = new EnumMap<>(Column.class);
     private int destinations;
 
-    Servers(Path directory, @Nullable FsyncDelay delay, Progress progress) {
+    Servers(Path directory, @Nullable FsyncDelay delay, @Nullable Path releasedClient, Progress progress) {
+        this.releasedClient = releasedClient;
         this.directory = directory;
         this.delay = delay;
         this.progress = progress;
@@ -74,7 +76,7 @@ final class Servers implements AutoCloseable {
             case SINGLE -> ngrid(start(column, new NGridProcesses(directory.resolve("single"), 1)), 0);
             case RELEASE -> {
                 NGridProcesses nodes = start(column, NGridProcesses.ofLastRelease(directory.resolve("release")));
-                yield ngrid(nodes, nodes.leader(), new ReleasedClient()::factory);
+                yield ngrid(nodes, nodes.leader(), new ReleasedClient(Objects.requireNonNull(releasedClient))::factory);
             }
             case LEADER, BUILD -> ngrid(cluster, cluster.leader());
             case FOLLOWER -> ngrid(cluster, FOLLOWER);

@@ -25,7 +25,7 @@ class EverydayBenchTest {
     @Test
     @Tag("full")
     void reportsEveryRowAndColumn() throws Exception {
-        new EverydayBench(List.of(), SHORT, Comparison.BROKERS, Duration.ZERO, directory).run("smoke");
+        new EverydayBench(List.of(), SHORT, false, null, Duration.ZERO, directory).run("smoke");
 
         String report = Files.readString(directory.resolve("everyday.txt"));
         for (JmsPattern pattern : JmsPattern.values()) {
@@ -44,8 +44,7 @@ class EverydayBenchTest {
 
     @Test
     void listsRowsIfNothingMatches() {
-        assertThatThrownBy(
-                        () -> new EverydayBench(List.of("fast"), SHORT, Comparison.BROKERS, Duration.ZERO, directory))
+        assertThatThrownBy(() -> new EverydayBench(List.of("fast"), SHORT, false, null, Duration.ZERO, directory))
                 .hasMessageContainingAll("nothing matches 'fast'", "send, 16 threads", "put to map listener");
     }
 }
