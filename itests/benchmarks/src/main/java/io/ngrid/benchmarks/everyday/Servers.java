@@ -104,7 +104,8 @@ final class Servers implements AutoCloseable {
         ConnectionFactory waiting = factories.apply(address);
         ConnectionFactory pipelined = factories.apply(address + "?jms.forceSyncSend=false");
         return new Target(nodes, (pattern, destination, millis, backlog) -> {
-            Meter meter = new Meter(millis, () -> logCounts(nodes));
+            // Qpid JMS finds its providers through this loader, and the two releases have the same class names.
+Thread.currentThread().setContextClassLoader(waiting.getClass().getClassLoader()); Meter meter = new Meter(millis, () -> logCounts(nodes));
             return pattern.measure(pattern.isPipelined() ? pipelined : waiting, destination, backlog, meter);
         });
     }
