@@ -14,7 +14,9 @@ enum Column {
     LEADER("3 nodes, leader", ARTEMIS),
     FOLLOWER("3 nodes, follower", ARTEMIS),
     RELEASE(Peer.NGRID_RELEASE.toString(), null),
-    BUILD("this build", RELEASE);
+    BUILD("this build", RELEASE),
+    RELEASE_FOLLOWER("release, follower", null),
+    BUILD_FOLLOWER("build, follower", RELEASE_FOLLOWER);
 
     private final String title;
     private final @Nullable Column baseline;
@@ -26,7 +28,7 @@ enum Column {
 
     static List<Column> of(boolean karaf, boolean release) {
         return release
-                ? List.of(RELEASE, BUILD)
+                ? List.copyOf(EnumSet.range(RELEASE, BUILD_FOLLOWER))
                 : EnumSet.range(ACTIVEMQ, FOLLOWER).stream()
                         .filter(column -> karaf || column != KARAF)
                         .toList();

@@ -76,10 +76,13 @@ final class Servers implements AutoCloseable {
             case SINGLE -> ngrid(start(column, new NGridProcesses(directory.resolve("single"), 1)), 0);
             case RELEASE -> {
                 NGridProcesses nodes = start(column, NGridProcesses.ofLastRelease(directory.resolve("release")));
-                yield ngrid(nodes, nodes.leader(), new ReleasedClient(Objects.requireNonNull(releasedClient))::factory);
+                ReleasedClient client = new ReleasedClient(Objects.requireNonNull(releasedClient));
+                targets.put(Column.RELEASE_FOLLOWER, ngrid(nodes, FOLLOWER, client::factory));
+                yield ngrid(nodes, nodes.leader(), client::factory);
             }
+            case RELEASE_FOLLOWER -> Objects.requireNonNull(targets.get(column));
             case LEADER, BUILD -> ngrid(cluster, cluster.leader());
-            case FOLLOWER -> ngrid(cluster, FOLLOWER);
+            case FOLLOWER, BUILD_FOLLOWER -> ngrid(cluster, FOLLOWER);
             case KARAF -> {
                 KarafJmsProcess karaf = start("Karaf", new KarafJmsProcess(directory.resolve("karaf")));
                 yield new Target(karaf, karaf::measure);
@@ -105,7 +108,8 @@ final class Servers implements AutoCloseable {
         ConnectionFactory pipelined = factories.apply(address + "?jms.forceSyncSend=false");
         return new Target(nodes, (pattern, destination, millis, backlog) -> {
             // Qpid JMS finds its providers through this loader, and the two releases have the same class names.
-Thread.currentThread().setContextClassLoader(waiting.getClass().getClassLoader()); Meter meter = new Meter(millis, () -> logCounts(nodes));
+            Thread.currentThread().setContextClassLoader(waiting.getClass().getClassLoader());
+            Meter meter = new Meter(millis, () -> logCounts(nodes));
             return pattern.measure(pattern.isPipelined() ? pipelined : waiting, destination, backlog, meter);
         });
     }
