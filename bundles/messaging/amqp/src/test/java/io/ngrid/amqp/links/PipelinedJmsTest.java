@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.jms.client.NGridConnectionFactory;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
@@ -121,6 +123,61 @@ class PipelinedJmsTest extends LinksFixture {
                 .doesNotHaveDuplicates()
                 .filteredOn(Set.copyOf(outcomes.confirmed)::contains)
                 .isEqualTo(List.copyOf(outcomes.confirmed));
+    }
+
+    @Test
+    void aListenerCanRepeatASendThatAFailoverHasLeftUnconfirmed() throws Exception {
+        queue(settings -> settings.withCapacity(1)).add("occupant");
+        DistributedQueue<String> repeated = queue(name + "-repeated", settings -> settings);
+        Outcomes outcomes = new Outcomes();
+        Session session = cluster.ngrid(cluster.uri(1)).createSession();
+        MessageProducer repeater = session.createProducer(session.createQueue(name + "-repeated"));
+        Queue<String> codes = new ConcurrentLinkedQueue<>();
+        CompletionListener repeats = new CompletionListener() {
+            @Override
+            public void onCompletion(Message message) {
+                codes.add("none");
+            }
+
+            @Override
+            public void onException(Message message, Exception failure) {
+                codes.add(String.valueOf(((JMSException) failure).getErrorCode()));
+                assertDoesNotThrow(() -> repeater.send(message, outcomes));
+            }
+        };
+        MessageProducer producer = producer(session);
+        for (String text : numbers(0, 3)) {
+            producer.send(session.createTextMessage(text), repeats);
+        }
+
+        cluster.server(1).unbind(cluster.node(1));
+        cluster.server(1).bind(cluster.node(1));
+
+        await().until(() -> outcomes.all.size() == 3);
+        assertThat(outcomes.confirmed).containsExactlyElementsOf(numbers(0, 3));
+        assertThat(repeated).containsExactlyElementsOf(numbers(0, 3));
+        assertThat(codes).containsOnly(NGridConnectionFactory.OUTCOME_UNKNOWN);
+    }
+
+    @Test
+    void aProducerWithoutMessageIdsStaysOpenUntilAllItsSendsAreConfirmed() throws Exception {
+        DistributedQueue<String> queue = queue(settings -> settings.withCapacity(1));
+        Outcomes outcomes = new Outcomes();
+        Session session = cluster.ngrid(cluster.uri(1)).createSession();
+        MessageProducer producer = producer(session);
+        producer.setDisableMessageID(true);
+        queue.add("occupant");
+        for (String text : numbers(0, 3)) {
+            producer.send(session.createTextMessage(text), outcomes);
+        }
+        Caller closer = new Caller(producer::close).awaitBlocked();
+
+        await().until(() -> {
+            queue.poll();
+            return outcomes.all.size() == 3;
+        });
+        assertThat(closer.join()).isNull();
+        assertThat(outcomes.confirmed).containsExactlyElementsOf(numbers(0, 3));
     }
 
     @ParameterizedTest

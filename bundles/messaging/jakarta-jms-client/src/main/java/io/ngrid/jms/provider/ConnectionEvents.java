@@ -1,6 +1,7 @@
 package io.ngrid.jms.provider;
 
 import java.net.URI;
+import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsResource;
@@ -39,7 +40,7 @@ record ConnectionEvents(ProviderListener connection, NGridProvider provider) imp
     @Override
     public void onConnectionInterrupted(URI server) {
         provider.interrupted();
-        connection.onConnectionInterrupted(server);
+        provider.completionListeners.interrupt((JmsConnection) connection, server);
     }
 
     @Override

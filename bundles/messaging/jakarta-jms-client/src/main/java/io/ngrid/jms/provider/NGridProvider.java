@@ -37,6 +37,8 @@ public class NGridProvider extends FailoverProvider {
     /** The error code of a send or commit that may or may not have taken effect. */
     public static final String OUTCOME_UNKNOWN = "ngrid:outcome-unknown";
 
+    final CompletionListeners completionListeners = new CompletionListeners();
+
     private final Lifetime lifetime = new Lifetime();
 
     private final PipelinedSends pipelined = new PipelinedSends();
@@ -336,13 +338,15 @@ public class NGridProvider extends FailoverProvider {
     }
 
     @Override
-    public void send(JmsOutboundMessageDispatch envelope, AsyncResult request) throws ProviderException {
-        sends.send(envelope, request, result -> super.send(envelope, result));
+    public void send(JmsOutboundMessageDispatch original, AsyncResult request) throws ProviderException {
+        NumberedSend envelope = new NumberedSend(original);
+        AsyncResult tracked = envelope.isCompletionRequired() ? completionListeners.track(envelope, request) : request;
+        sends.send(envelope, tracked, result -> super.send(envelope, result));
     }
 
     @Override
     public void onCompletedMessageSend(JmsOutboundMessageDispatch envelope) {
-        if (!pipelined.completed(envelope, null)) {
+        if (!pipelined.completed(envelope, null) && completionListeners.completed(envelope)) {
             super.onCompletedMessageSend(envelope);
         }
     }
@@ -350,8 +354,8 @@ public class NGridProvider extends FailoverProvider {
     @Override
     public void onFailedMessageSend(JmsOutboundMessageDispatch envelope, ProviderException cause) {
         // An exception listener would make a pool close the connection for all its users.
-        if (!pipelined.completed(envelope, cause)) {
-            super.onFailedMessageSend(envelope, cause);
+        if (!pipelined.completed(envelope, cause) && completionListeners.completed(envelope)) {
+            super.onFailedMessageSend(envelope, Sends.isRefusal(cause) ? cause : Failures.unconfirmed(envelope, cause));
         }
     }
 

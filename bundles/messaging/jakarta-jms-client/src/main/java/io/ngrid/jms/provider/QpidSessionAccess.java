@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsContext;
 import org.apache.qpid.jms.JmsLocalTransactionContext;
@@ -36,6 +37,7 @@ final class QpidSessionAccess {
     private static final Field SENT = field(AmqpFixedProducer.class, "sent");
     private static final Method CHECK_DELIVERY_THREAD = method(JmsSession.class, "checkIsDeliveryThread");
     private static final Method CHECK_COMPLETION_THREAD = method(JmsSession.class, "checkIsCompletionThread");
+    private static final Method START_COMPLETIONS = method(JmsSession.class, "getCompletionExecutor");
     private static final Method RESUME_LISTENER = method(JmsMessageConsumer.class, "drainMessageQueueToListener");
 
     private QpidSessionAccess() {}
@@ -64,6 +66,24 @@ final class QpidSessionAccess {
     /** Returns the executor of a session's completion listeners, or null if it has not needed one. */
     static @Nullable ExecutorService completions(JmsSession session) {
         return (ExecutorService) read(COMPLETIONS, session);
+    }
+
+    /** Like {@link #completions}, but creates the executor if necessary. */
+    static ThreadPoolExecutor startCompletions(JmsSession session) {
+        try {
+            return (ThreadPoolExecutor) START_COMPLETIONS.invoke(session);
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(e);
+        }
+    }
+
+    /** Removes the latest such task. That of a closed session stays, because its executor accepts no other outcomes. */
+    static void removeTaskThatFailsAllSends(ThreadPoolExecutor completions) {
+        completions.getQueue().stream()
+                .filter(task -> task.getClass().getSimpleName().equals("FailOrCompleteAsyncCompletionsTask")
+                        && !completions.isShutdown())
+                .reduce((earlier, later) -> later)
+                .ifPresent(completions::remove);
     }
 
     /** Whether a session's transaction has neither sent nor received a message. */

@@ -3,6 +3,7 @@ package io.ngrid.jms.provider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
@@ -34,7 +35,11 @@ final class SendQueue {
         @Override
         public void onFailure(ProviderException cause) {
             envelope.getMessage().onSendComplete();
-            link.getSession().getProvider().getProviderListener().onFailedMessageSend(envelope, cause);
+            link.getSession()
+                    .getProvider()
+                    .getProviderListener()
+                    .onFailedMessageSend(
+                            envelope, Objects.requireNonNullElse(Resources.loss(envelope.getProducerId()), cause));
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.ngrid.jms.provider;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsProducerId;
 import org.apache.qpid.jms.meta.JmsProducerInfo;
@@ -25,7 +24,6 @@ final class Sends {
     private final Resources resources;
     private final Acknowledgements acknowledgements;
     private final PipelinedSends pipelined;
-    private final AtomicLong dispatchIds = new AtomicLong();
 
     /** The producers whose links the server has closed or refused. They stay open, because frameworks cache them. */
     private final Map<JmsResourceId, JmsProducerInfo> detached = new ConcurrentHashMap<>();
@@ -59,7 +57,7 @@ final class Sends {
         detached.keySet().removeIf(id -> !resources.isOpen(id));
     }
 
-    /** Blocks until the request is complete. */
+    /** Blocks until the request is complete. That of an asynchronous send completes when the send is in flight. */
     void send(JmsOutboundMessageDispatch envelope, AsyncResult request, Lifetime.Call transmission)
             throws ProviderException {
         JmsProducerId producer = envelope.getProducerId();
@@ -77,8 +75,6 @@ final class Sends {
                 .orInterrupt(Limit.INTERRUPT_GRACE);
         attachIfDetached(producer, limit);
 
-        // A session finds a completion listener by this ID, which Qpid JMS counts for each producer separately.
-        envelope.setDispatchId(dispatchIds.incrementAndGet());
         AsyncResult result = request;
         if (!acknowledgements.isTransacted(session) && !envelope.isCompletionRequired() && !envelope.isPresettle()) {
             result = envelope.isSendAsync() ? pipelined.track(envelope, request) : new MarkedSend(envelope, request);
@@ -153,16 +149,16 @@ final class Sends {
         if (unanswered <= 0 || failure instanceof ProviderInvalidDestinationException) {
             return failure instanceof Limit.Reached ? notSent(failure.getMessage()) : failure;
         }
-        String summary = "The send to " + envelope.getDestination() + " is unconfirmed: " + failure.getMessage();
+
         if (acknowledgements.preventCommit(producer.getParentId())) {
-            return new ProviderException(summary + ". Its transaction can only be rolled back.", failure);
+            return new ProviderException(
+                    Failures.summary(envelope, failure) + ". Its transaction can only be rolled back.", failure);
         }
-        return Failures.unknown(
-                summary + ". The message may be stored, so repeat it only with the property NGRID_DEDUP_KEY.", failure);
+        return Failures.unconfirmed(envelope, failure);
     }
 
     /** Returns whether the server has answered the send with an error. The error of a whole connection is no such answer. */
-    private static boolean isRefusal(ProviderException failure) {
+    static boolean isRefusal(ProviderException failure) {
         return !(failure instanceof ProviderIOException) && QpidErrorTexts.condition(failure) != null;
     }
 
