@@ -19,12 +19,16 @@ import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.gateway.Mark;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.engine.Session;
@@ -368,10 +372,7 @@ final class ProducerLink implements LinkHandler {
             if (latestTransaction != null) { // its client may commit without noticing that messages were discarded
                 latestTransaction.failIfOpen("A link on which it was sending has failed.");
             }
-            uncommitted.keySet().stream()
-                    .filter(send -> !send.delivery.isRemotelySettled())
-                    .forEach(send -> send.dropped = true);
-            uncommitted.values().forEach(SendPipeline::onDropped);
+            drop(send -> !send.delivery.isRemotelySettled());
         }
         if (uncommitted.isEmpty()) {
             drained.complete(null);
@@ -384,10 +385,17 @@ final class ProducerLink implements LinkHandler {
                 .thenCompose(released -> CompletableFuture.allOf(drained, released));
     }
 
+    /** Drops the newest message first. A step may be reading the same messages on another thread, and must not store any after a gap. */
+    private void drop(Predicate<Send> selected) {
+        List<Send> newestFirst = new ArrayList<>(uncommitted.keySet());
+        Collections.reverse(newestFirst);
+        newestFirst.stream().filter(selected).forEach(send -> send.dropped = true);
+        uncommitted.values().forEach(SendPipeline::onDropped);
+    }
+
     private void giveUp() {
         long count = uncommitted.keySet().stream().filter(send -> !send.dropped).count();
-        uncommitted.keySet().forEach(send -> send.dropped = true);
-        uncommitted.values().forEach(SendPipeline::onDropped);
+        drop(send -> true);
         if (count == 0) {
             drained.complete(null);
             return;
