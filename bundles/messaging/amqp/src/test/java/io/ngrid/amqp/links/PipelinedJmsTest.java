@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,9 +46,48 @@ class PipelinedJmsTest extends LinksFixture {
         }
     }
 
+    private Cutter network;
+    private Connection proxied;
+
     @Override
     AmqpCluster start(Path directory) {
         return AmqpCluster.start(directory, 1);
+    }
+
+    private Connection connectThroughNetwork() throws Exception {
+        network = new Cutter(cluster.server(1).port());
+        proxied = cluster.ngrid(network.uri());
+        return proxied;
+    }
+
+    @AfterEach
+    void disconnect() throws Exception {
+        if (proxied != null) {
+            proxied.close();
+            network.close();
+        }
+    }
+
+    @Test
+    void aLostConnectionLeavesNoGapAmongItsSends() throws Exception {
+        Connection connection = connectThroughNetwork();
+        List<DistributedQueue<String>> queues = new ArrayList<>();
+        for (int round = 0; round < 10; round++) {
+            queues.add(queue(name + round, settings -> settings));
+            Outcomes outcomes = new Outcomes();
+            Session session = connection.createSession();
+            MessageProducer producer = session.createProducer(session.createQueue(name + round));
+            List<String> texts = numbers(0, 500 + 50 * round);
+            for (String text : texts) {
+                producer.send(session.createTextMessage(text), outcomes);
+            }
+            network.cutAfterPendingBytes(connection);
+            await().until(() -> outcomes.all.size() == texts.size());
+        }
+        for (DistributedQueue<String> queue : queues) {
+            List<String> stored = List.copyOf(queue);
+            assertThat(stored).isEqualTo(numbers(0, stored.size()));
+        }
     }
 
     @ParameterizedTest
@@ -95,7 +135,8 @@ class PipelinedJmsTest extends LinksFixture {
     void aFullQueueBlocksTheSenderAndAFailoverReportsEverySendOnce() throws Exception {
         DistributedQueue<String> queue = queue(settings -> settings.withCapacity(600));
         Outcomes outcomes = new Outcomes();
-        Session session = cluster.ngrid(cluster.uri(1)).createSession();
+        Connection connection = connectThroughNetwork();
+        Session session = connection.createSession();
         MessageProducer producer = producer(session);
         AtomicInteger returned = new AtomicInteger();
         Caller sender = new Caller(() -> {
@@ -108,8 +149,7 @@ class PipelinedJmsTest extends LinksFixture {
         sender.awaitBlocked();
         assertThat(returned).hasValueLessThanOrEqualTo(600 + 500);
 
-        cluster.server(1).unbind(cluster.node(1));
-        cluster.server(1).bind(cluster.node(1));
+        network.cutAfterPendingBytes(connection);
 
         List<String> stored = new ArrayList<>();
         await().until(() -> {
@@ -130,7 +170,8 @@ class PipelinedJmsTest extends LinksFixture {
         queue(settings -> settings.withCapacity(1)).add("occupant");
         DistributedQueue<String> repeated = queue(name + "-repeated", settings -> settings);
         Outcomes outcomes = new Outcomes();
-        Session session = cluster.ngrid(cluster.uri(1)).createSession();
+        Connection connection = connectThroughNetwork();
+        Session session = connection.createSession();
         MessageProducer repeater = session.createProducer(session.createQueue(name + "-repeated"));
         Queue<String> codes = new ConcurrentLinkedQueue<>();
         CompletionListener repeats = new CompletionListener() {
@@ -150,8 +191,7 @@ class PipelinedJmsTest extends LinksFixture {
             producer.send(session.createTextMessage(text), repeats);
         }
 
-        cluster.server(1).unbind(cluster.node(1));
-        cluster.server(1).bind(cluster.node(1));
+        network.cutAfterPendingBytes(connection);
 
         await().until(() -> outcomes.all.size() == 3);
         assertThat(outcomes.confirmed).containsExactlyElementsOf(numbers(0, 3));

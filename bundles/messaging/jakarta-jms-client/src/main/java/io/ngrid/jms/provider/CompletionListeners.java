@@ -10,12 +10,18 @@ import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderException;
+import org.apache.qpid.jms.provider.ProviderListener;
 import org.apache.qpid.jms.provider.WrappedAsyncResult;
 import org.apache.qpid.jms.provider.exceptions.ProviderIOException;
 
 /** The sends in flight that have a completion listener. Each gets one outcome. Thread-safe. */
 final class CompletionListeners {
     private final Set<JmsOutboundMessageDispatch> unconfirmed = new LinkedHashSet<>();
+    private final Sends sends;
+
+    CompletionListeners(Sends sends) {
+        this.sends = sends;
+    }
 
     /** Returns the request to use for a send. */
     AsyncResult track(JmsOutboundMessageDispatch envelope, AsyncResult request) {
@@ -50,13 +56,16 @@ final class CompletionListeners {
             executors.forEach(executor -> executor.execute(removed::join));
             connection.onConnectionInterrupted(server);
             executors.forEach(QpidSessionAccess::removeTaskThatFailsAllSends);
-            ProviderException cause = new ProviderIOException("The connection was lost");
-            takeAll()
-                    .forEach(envelope ->
-                            connection.onFailedMessageSend(envelope, Failures.unconfirmed(envelope, cause)));
+            failAll(connection);
         } finally {
             removed.complete(true);
         }
+    }
+
+    /** Reports the sends in flight as unconfirmed, because their physical connection has ended. */
+    void failAll(ProviderListener connection) {
+        ProviderException cause = new ProviderIOException("The connection was lost");
+        takeAll().forEach(envelope -> connection.onFailedMessageSend(envelope, sends.unconfirmed(envelope, cause)));
     }
 
     private synchronized List<JmsOutboundMessageDispatch> takeAll() {

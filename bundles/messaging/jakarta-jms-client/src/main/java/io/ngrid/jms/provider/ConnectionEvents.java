@@ -68,6 +68,7 @@ record ConnectionEvents(ProviderListener connection, NGridProvider provider) imp
 
     @Override
     public void onConnectionFailure(ProviderException cause) {
+        provider.completionListeners.failAll(connection);
         connection.onConnectionFailure(explained(cause, provider));
         provider.ended(cause);
     }

@@ -1,7 +1,6 @@
 package io.ngrid.jms.provider;
 
 import jakarta.jms.JMSException;
-import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderException;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +13,6 @@ final class Failures {
         JMSException thrown = new JMSException(message, NGridProvider.OUTCOME_UNKNOWN);
         thrown.initCause(cause);
         return new ProviderException(message, thrown); // Qpid JMS throws such a cause as it is
-    }
-
-    static ProviderException unconfirmed(JmsOutboundMessageDispatch send, ProviderException cause) {
-        return unknown(
-                summary(send, cause)
-                        + ". The message may be stored, so repeat it only with the property NGRID_DEDUP_KEY.",
-                cause);
-    }
-
-    static String summary(JmsOutboundMessageDispatch unconfirmed, ProviderException cause) {
-        return "The send to " + unconfirmed.getDestination() + " is unconfirmed: " + cause.getMessage();
     }
 
     /** Makes a sentence of the reason for which a caller has stopped waiting. Other failures are complete already. */

@@ -37,8 +37,6 @@ public class NGridProvider extends FailoverProvider {
     /** The error code of a send or commit that may or may not have taken effect. */
     public static final String OUTCOME_UNKNOWN = "ngrid:outcome-unknown";
 
-    final CompletionListeners completionListeners = new CompletionListeners();
-
     private final Lifetime lifetime = new Lifetime();
 
     private final PipelinedSends pipelined = new PipelinedSends();
@@ -47,6 +45,7 @@ public class NGridProvider extends FailoverProvider {
     private final Resources resources = new Resources();
     private final CommitOutcomes outcomes = new CommitOutcomes(this, lifetime, resources);
     private final Sends sends = new Sends(this, lifetime, resources, acknowledgements, pipelined);
+    final CompletionListeners completionListeners = new CompletionListeners(sends);
     private final Closes closes = new Closes(session -> this.buffers.finishDeliveries(session), this::failOver);
     private final Dialer dialer;
 
@@ -355,7 +354,7 @@ public class NGridProvider extends FailoverProvider {
     public void onFailedMessageSend(JmsOutboundMessageDispatch envelope, ProviderException cause) {
         // An exception listener would make a pool close the connection for all its users.
         if (!pipelined.completed(envelope, cause) && completionListeners.completed(envelope)) {
-            super.onFailedMessageSend(envelope, Sends.isRefusal(cause) ? cause : Failures.unconfirmed(envelope, cause));
+            super.onFailedMessageSend(envelope, Sends.isRefusal(cause) ? cause : sends.unconfirmed(envelope, cause));
         }
     }
 

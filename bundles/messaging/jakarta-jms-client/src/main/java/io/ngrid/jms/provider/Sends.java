@@ -150,11 +150,17 @@ final class Sends {
             return failure instanceof Limit.Reached ? notSent(failure.getMessage()) : failure;
         }
 
-        if (acknowledgements.preventCommit(producer.getParentId())) {
-            return new ProviderException(
-                    Failures.summary(envelope, failure) + ". Its transaction can only be rolled back.", failure);
+        return unconfirmed(envelope, failure);
+    }
+
+    /** Explains the failure of a send that the server has not answered, and prevents the commit of its transaction. */
+    ProviderException unconfirmed(JmsOutboundMessageDispatch envelope, ProviderException failure) {
+        String summary = "The send to " + envelope.getDestination() + " is unconfirmed: " + failure.getMessage();
+        if (acknowledgements.preventCommit(envelope.getProducerId().getParentId())) {
+            return new ProviderException(summary + ". Its transaction can only be rolled back.", failure);
         }
-        return Failures.unconfirmed(envelope, failure);
+        return Failures.unknown(
+                summary + ". The message may be stored, so repeat it only with the property NGRID_DEDUP_KEY.", failure);
     }
 
     /** Returns whether the server has answered the send with an error. The error of a whole connection is no such answer. */
