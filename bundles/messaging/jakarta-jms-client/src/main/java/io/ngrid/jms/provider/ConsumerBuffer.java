@@ -165,8 +165,7 @@ final class ConsumerBuffer {
             link.acknowledge(message.original, ACK_TYPE.DELIVERED);
         });
         if (message.getMessage().getFacade().isRedelivered()) {
-            // This message may have crashed earlier consumers, so the report must be written before it can crash this
-            // one.
+            // This message may crash its consumers, so the report must be written before the application gets it.
             onIoThread(AsyncResult::onSuccess);
         }
     }

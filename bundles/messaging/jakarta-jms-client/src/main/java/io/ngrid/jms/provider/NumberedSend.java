@@ -12,7 +12,8 @@ final class NumberedSend extends JmsOutboundMessageDispatch {
 
     /** Also renumbers the original, which its session keeps. */
     NumberedSend(JmsOutboundMessageDispatch original) {
-        original.setDispatchId(NUMBERS.incrementAndGet());
+        // Negative, because the sends of an interrupted transaction bypass the provider and keep their positive IDs.
+        original.setDispatchId(NUMBERS.decrementAndGet());
         setDispatchId(original.getDispatchId());
         setProducerId(original.getProducerId());
         setDestination(original.getDestination());

@@ -18,7 +18,6 @@ public final class SingleUseFactory extends JmsConnectionFactory {
             // Otherwise a non-persistent send returns before NGrid has accepted the message.
             "forceSyncSend",
             "true",
-
             // It applies if the application limits redeliveries, and makes a dead letter.
             "redeliveryPolicy.outcome",
             "REJECTED",
