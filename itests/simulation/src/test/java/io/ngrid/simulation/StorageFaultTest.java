@@ -271,6 +271,8 @@ class StorageFaultTest {
         }
         cluster.nodes().forEach(node -> limitFreeSpace(node, 100 << 10));
         cluster.time().runUntil(() -> status(leader).disk().note().isEmpty(), 20 * SECOND);
+        // The queue's files shrink with the next checkpoint, within two seconds, and are measured once a second.
+        cluster.time().runFor(3 * SECOND);
         cluster.await(client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND));
     }
 
