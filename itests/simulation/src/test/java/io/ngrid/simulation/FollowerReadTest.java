@@ -9,6 +9,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.testkit.Mutant;
 import io.ngrid.testkit.MutationCase;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +25,20 @@ class FollowerReadTest {
     private static final int READS = 50;
     private static final Query SIZE = new Query.QueueSize("orders");
 
-    private static final Mutant WITHOUT_QUORUM = Mutant.of(
-            "174",
-            "any follower confirms the read of a deposed leader",
-            "replication/src/main/java/io/ngrid/replication/core/Leader.java",
-            "return isQuorum && sendersEpoch == epoch",
-            "return sendersEpoch == epoch");
+    private static final String LEADER = "replication/src/main/java/io/ngrid/replication/core/Leader.java";
+    private static final List<Mutant> MUTANTS = List.of(
+            Mutant.of(
+                    "13a",
+                    "reads confirmed by one voter too few",
+                    LEADER,
+                    "reachedBy(Quorums::commit, Long.MAX_VALUE, Progress::echoedRound)",
+                    "reachedBy(quorums -> Math.max(1, quorums.commit() - 1), Long.MAX_VALUE, Progress::echoedRound)"),
+            Mutant.of(
+                    "174",
+                    "any follower confirms the read of a deposed leader",
+                    LEADER,
+                    "return isQuorum && sendersEpoch == epoch",
+                    "return sendersEpoch == epoch"));
 
     private static void start(SimulatedCluster cluster) {
         cluster.startAll();
@@ -103,15 +112,18 @@ class FollowerReadTest {
     }
 
     @Test
-    void mutantStillMatchesTheSources() {
-        assertThat(WITHOUT_QUORUM.sources()).isNotEmpty();
+    void mutantsStillMatchTheSources() {
+        assertThat(MUTANTS).allSatisfy(mutant -> assertThat(mutant.sources()).isNotEmpty());
     }
 
     @Test
     @Tag("full")
-    void detectsMutant(@TempDir Path directory) throws IOException {
-        assertThat(new MutationCase(WITHOUT_QUORUM, FollowerReadTest.class.getName() + "#deposedLeaderAnswersNoRead")
-                        .isDetected(directory))
-                .isTrue();
+    void detectsMutants(@TempDir Path directory) throws IOException {
+        for (Mutant mutant : MUTANTS) {
+            assertThat(new MutationCase(mutant, FollowerReadTest.class.getName() + "#deposedLeaderAnswersNoRead")
+                            .isDetected(Files.createDirectory(directory.resolve(mutant.number()))))
+                    .as(mutant.name())
+                    .isTrue();
+        }
     }
 }
