@@ -18,7 +18,7 @@ import java.util.function.IntPredicate;
  */
 public final class WriteBatcher {
 
-    /** No node copies the body of an offer out of a batch, so even a single offer of this size is sent as one. */
+    /** A batch is applied without copying the bodies of its offers, so even a single offer of this size is sent as one. */
     private static final int MIN_SHARED_OFFER_BYTES = 512;
 
     private final long maxBytes;
