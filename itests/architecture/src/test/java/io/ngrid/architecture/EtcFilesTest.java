@@ -38,6 +38,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.fileinstall.shaded.util.properties.InterpolationHelper.BundleContextSubstitutionCallback;
 import org.apache.felix.fileinstall.shaded.util.properties.TypedProperties;
+import org.apache.qpid.jms.JmsConnectionFactory;
+import org.apache.qpid.jms.util.PropertyUtil;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -255,6 +257,10 @@ class EtcFilesTest {
             Object value = call(settings, key.replace("jakarta.", ""));
             return value instanceof Set<?> roles ? new TreeSet<>(roles) : value;
         }
+        JmsConnectionFactory factory = new JmsConnectionFactory();
+        ((Map<?, ?>) call(settings, "options"))
+                .forEach((option, value) -> assertThat(PropertyUtil.setProperty(factory, (String) option, value))
+                        .isTrue());
         Object value = Class.forName("io.ngrid.jms.provider.SingleUseFactory")
                 .getConstructors()[0]
                 .newInstance(null, call(settings, "options"));
