@@ -52,7 +52,7 @@ final class TimeoutErrors {
                         ? "outcome unknown: sent, but the leader was lost before it answered; "
                                 + connection.noLeaderReason()
                         : "outcome unknown: " + connection.leader() + " did not answer within "
-                                + write.timeoutNanos / NANOS_PER_MILLI + " ms");
+                                + timeLeft(write.timeoutNanos));
     }
 
     /** A read has no effect, so only the cause matters. */
@@ -63,7 +63,12 @@ final class TimeoutErrors {
         return read.rejection != null
                 ? read.rejection.toException()
                 : new OperationTimeoutException("the read was not answered by " + connection.leader() + " within "
-                        + read.timeoutNanos / NANOS_PER_MILLI + " ms");
+                        + timeLeft(read.timeoutNanos));
+    }
+
+    /** A call may have spent most of its timeout before it was sent, such as on the creation of its queue. */
+    private static String timeLeft(long nanos) {
+        return "the " + nanos / NANOS_PER_MILLI + " ms that remained of the call's timeout";
     }
 
     private NoQuorumException noLeader() {

@@ -433,7 +433,9 @@ class ClientProxyTest {
         assertThat(offer).isNotDone();
         script.advanceMillis(1);
         assertThat(errorOf(offer)).isInstanceOf(OperationTimeoutException.class);
-        assertThat(errorOf(read)).isInstanceOf(OperationTimeoutException.class);
+        assertThat(errorOf(read))
+                .isInstanceOf(OperationTimeoutException.class)
+                .hasMessageEndingWith("within the 1000 ms that remained of the call's timeout");
         script.offer("b");
         assertThat(script.sent()).last().isEqualTo("write 2 floor 2 offer b");
     }
