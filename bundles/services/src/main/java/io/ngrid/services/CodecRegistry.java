@@ -1,7 +1,6 @@
 package io.ngrid.services;
 
 import io.ngrid.api.CodecFactory;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -109,7 +108,7 @@ final class CodecRegistry {
         return known.contains(name)
                 ? null
                 : known.stream()
-                        .filter(other -> hasSameLetters(name, other) || differsInOneLetter(name, other))
+                        .filter(other -> Spelling.isSimilar(name, other))
                         .findFirst()
                         .orElse(null);
     }
@@ -126,24 +125,11 @@ final class CodecRegistry {
         if (name.startsWith(intended)) {
             return intended.endsWith(name.substring(intended.length())); // a doubled last letter
         }
-        return hasSameLetters(name, intended) || name.regionMatches(0, intended, 0, 1);
+        return Spelling.hasSameLetters(name, intended) || name.regionMatches(0, intended, 0, 1);
     }
 
     private static String digits(String name) {
         return name.replaceAll("\\D", "");
-    }
-
-    /** Whether two names differ only in case and in the order of their letters. */
-    private static boolean hasSameLetters(String a, String b) {
-        return Arrays.equals(
-                a.chars().map(Character::toLowerCase).sorted().toArray(),
-                b.chars().map(Character::toLowerCase).sorted().toArray());
-    }
-
-    private static boolean differsInOneLetter(String a, String b) {
-        int first = Arrays.mismatch(a.toCharArray(), b.toCharArray());
-        int rest = Math.max(a.length(), b.length()) - first - 1;
-        return Math.abs(a.length() - b.length()) <= 1 && a.regionMatches(a.length() - rest, b, b.length() - rest, rest);
     }
 
     /** Explains why no provider is selected. */

@@ -8,8 +8,6 @@ import java.util.Dictionary;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
@@ -28,7 +26,8 @@ import org.slf4j.LoggerFactory;
 @Component(service = ConfigurationListener.class, immediate = true)
 public final class IgnoredFiles implements ConfigurationListener {
     private static final Logger LOG = LoggerFactory.getLogger(IgnoredFiles.class);
-    private static final Pattern SIMILAR = Pattern.compile("io\\.ngrid\\.((?i:queue|topic|map|schedule)).*");
+    private static final String PREFIX = "io.ngrid.";
+    private static final List<String> KINDS = List.of("queue", "topic", "map", "schedule");
 
     private final ConfigurationAdmin admin;
     private final SetupProblems problems;
@@ -50,9 +49,15 @@ public final class IgnoredFiles implements ConfigurationListener {
 
     /** Returns the kind of object that a PID or factory PID fails to declare, or null if it is correct or unrelated. */
     static @Nullable String intendedKind(String pid) {
-        Matcher matcher = SIMILAR.matcher(pid);
-        String kind = matcher.matches() ? matcher.group(1).toLowerCase(Locale.ROOT) : null;
-        return pid.equals("io.ngrid." + kind) ? null : kind;
+        String name = pid.startsWith(PREFIX) ? pid.substring(PREFIX.length()) : "";
+        if (KINDS.contains(name)) {
+            return null;
+        }
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        return KINDS.stream()
+                .filter(kind -> lowerCase.startsWith(kind) || Spelling.isSimilar(lowerCase, kind))
+                .findFirst()
+                .orElse(null);
     }
 
     private synchronized void update() {

@@ -199,6 +199,12 @@ class SetupProblemsTest {
         assertThat(List.of("io.ngrid.queue.dotted", "io.ngrid.queues", "io.ngrid.Topic", "io.ngrid.map_a"))
                 .map(IgnoredFiles::intendedKind)
                 .containsExactly("queue", "queue", "topic", "map");
+        assertThat(List.of("io.ngrid.shedule", "io.ngrid.qeueu", "io.ngrid.topik", "io.ngrid.mpa"))
+                .map(IgnoredFiles::intendedKind)
+                .containsExactly("schedule", "queue", "topic", "map");
+        assertThat(List.of("io.ngrid.schedule", "io.ngrid.amqp", "io.ngrid.jms", "io.ngrid.", "com.shop.queues"))
+                .map(IgnoredFiles::intendedKind)
+                .containsOnlyNulls();
         assertThat(List.of("io.ngrid.queue", "io.ngrid.map", "io.ngrid.topic", "io.ngrid.node", "io.ngrid.metrics"))
                 .map(IgnoredFiles::intendedKind)
                 .containsOnlyNulls();
