@@ -13,6 +13,7 @@ import io.ngrid.api.DistributedLock;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.HeldEntry;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.MapEventListener;
 import io.ngrid.api.MapListener;
@@ -61,6 +62,7 @@ enum CallbackKind {
     WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
     DELIVERY_WORKER(DeliveryListener.class, RunsOn.DEDICATED_THREAD),
     LOCK_LOSS(Runnable.class, RunsOn.DEDICATED_THREAD),
+    ENTRY_LOSS(Runnable.class, RunsOn.SHARED_THREAD),
     MISSED_ELEMENTS(Runnable.class, RunsOn.DEDICATED_THREAD),
     SINGLETON_START(ClusterSingleton.class, RunsOn.DEDICATED_THREAD),
     SINGLETON_STOP(ClusterSingleton.class, RunsOn.DEDICATED_THREAD),
@@ -75,6 +77,8 @@ enum CallbackKind {
     enum RunsOn {
         CALLER,
         CALLBACK_THREAD,
+        /** A callback thread, without a future that could receive a failure. */
+        SHARED_THREAD,
         DEDICATED_THREAD
     }
 
@@ -192,6 +196,7 @@ enum CallbackKind {
                 new Installed(offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, (DeliveryListener<String>)
                         delivery -> code.run()));
             case LOCK_LOSS -> lockLoss((ListenerHost) grid.node(), name, code);
+            case ENTRY_LOSS -> entryLoss(map, code);
             case MISSED_ELEMENTS -> missedElements(grid.node().temporaryQueue(Codecs.string()), code);
             case SINGLETON_START -> singleton(grid, name, code, () -> {});
             case SINGLETON_STOP -> singleton(grid, name, () -> {}, code);
@@ -255,6 +260,20 @@ enum CallbackKind {
                     }
                 },
                 temporary);
+    }
+
+    /** Each firing holds a new entry, and removes it as another writer would. */
+    private static Installed entryLoss(DistributedMap<String, String> map, Runnable code) {
+        List<HeldEntry<String>> entries = new CopyOnWriteArrayList<>();
+        return new Installed(
+                () -> {
+                    String key = "held" + entries.size();
+                    HeldEntry<String> entry = map.hold(key, "value", Duration.ofSeconds(5));
+                    entries.add(entry);
+                    entry.onLost(code);
+                    map.remove(key);
+                },
+                () -> entries.forEach(HeldEntry::close));
     }
 
     /** Each firing loses a new lock, because a lost one is not released before it is closed. */

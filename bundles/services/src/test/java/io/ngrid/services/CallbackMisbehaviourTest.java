@@ -179,6 +179,7 @@ class CallbackMisbehaviourTest {
                             switch (kind.runsOn) {
                                 case CALLER -> "caller";
                                 case CALLBACK_THREAD -> "ngrid-node-1-callback" + (service ? "-consumer" : "");
+                                case SHARED_THREAD -> service ? "ngrid-services-callback" : "ngrid-node-1-callback";
                                 case DEDICATED_THREAD -> "ngrid-.*(listener-node|listener-temporary|" + name + ").*";
                             });
         }
@@ -232,7 +233,7 @@ class CallbackMisbehaviourTest {
         void assertReported() throws Exception {
             switch (misbehaviour) {
                 case THROWS_EXCEPTION, THROWS_ERROR, THROWS_INTERRUPTED -> {
-                    if (kind.runsOn == RunsOn.DEDICATED_THREAD) {
+                    if (kind.runsOn == RunsOn.DEDICATED_THREAD || kind.runsOn == RunsOn.SHARED_THREAD) {
                         until("the failure is logged", () -> log.text().contains("thrown by " + name));
                     } else {
                         assertThat(firstOutcome.get()).contains("thrown by " + name);

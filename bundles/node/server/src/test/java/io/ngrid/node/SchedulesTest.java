@@ -29,7 +29,9 @@ import io.ngrid.spi.view.ScheduleView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.SetupProblem;
+import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.TestCluster;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +44,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,7 @@ class SchedulesTest {
     private volatile Instant now = START;
     private int level = FeatureLevel.LATEST;
     private RunningNode node;
+    private @Nullable MemoryDisk disk;
 
     private RunningNode start(NGridConfig config) {
         StorageFactory storage = NGridNodes.loadService(StorageFactory.class);
@@ -74,7 +78,7 @@ class SchedulesTest {
                         NGridNodes.loadService(ElectionFactory.class),
                         NGridNodes.loadService(ReplicationFactory.class),
                         storage,
-                        () -> storage.disk(config.dataDirectory()),
+                        () -> disk != null ? disk : storage.disk(config.dataDirectory()),
                         new ThreadLanes(config.nodeId()),
                         new Random(),
                         level,
@@ -283,6 +287,29 @@ class SchedulesTest {
         now = now.plus(Duration.ofMinutes(10));
         run();
         assertThat(offered(full)).containsExactly(1L);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aFullDiskDelaysTheLatestOccurrence() throws IOException {
+        disk = new MemoryDisk(1);
+        disk.capacity(1L << 30);
+        start(1);
+        declare(HOURLY);
+        assertThat(at(1)).containsExactly(1L);
+        DistributedQueue<String> probe = node.queue("probe", Codecs.string());
+
+        disk.capacity(disk.totalBytes() - disk.usableBytes() + (64 << 10));
+        await().untilAsserted(() -> assertThatThrownBy(() -> probe.add("e")).isInstanceOf(StorageFullException.class));
+        assertThat(at(2)).isEmpty();
+        assertThat(at(3)).isEmpty();
+        assertThat(problems()).singleElement().asString().contains("storage full");
+
+        disk.capacity(1L << 30);
+        await().ignoreException(StorageFullException.class).until(() -> probe.add("e"));
+        now = now.plus(Duration.ofMinutes(10));
+        run();
+        assertThat(offered(jobs())).containsExactly(3L);
         assertThat(problems()).isEmpty();
     }
 
