@@ -79,6 +79,8 @@ final class Containers {
                 mavenBundle("org.hamcrest", "hamcrest").versionAsInProject(),
                 vmOptions("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
                 vmOptions(System.getProperty("ngrid.test.processOptions").split(" +")),
+                // On a busy machine, a restart of the node can take longer than the default timeout.
+                editConfigurationFilePut("etc/io.ngrid.node.cfg", "operation.timeout", TIMEOUT.toSeconds() + "s"),
                 editConfigurationFilePut("etc/io.ngrid.node.cfg", "port", "0"));
         return Stream.concat(kept, own).toArray(Option[]::new);
     }

@@ -8,6 +8,8 @@ import static org.junit.Assert.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -20,6 +22,7 @@ import java.util.jar.JarInputStream;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.apache.karaf.itests.KarafTestSupport;
+import org.junit.After;
 import org.junit.Test;
 import org.junit.runner.RunWith;
 import org.ops4j.pax.exam.Configuration;
@@ -36,6 +39,9 @@ import org.osgi.framework.Version;
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class ReplacementCase extends KarafTestSupport {
+    private final AtomicBoolean stopped = new AtomicBoolean();
+    private final List<Thread> callers = new ArrayList<>();
+
     {
         retry = new Retry(false); // do not retry a failed test
     }
@@ -44,6 +50,13 @@ public class ReplacementCase extends KarafTestSupport {
     @Configuration
     public Option[] config() {
         return Containers.assembly(super.config());
+    }
+
+    /** The callers of a failed test would otherwise take the elements of the next one. */
+    @After
+    public void stopCallers() {
+        stopped.set(true);
+        callers.forEach(Thread::interrupt);
     }
 
     private Ssh shell() throws Exception {
@@ -90,7 +103,6 @@ public class ReplacementCase extends KarafTestSupport {
         Bundle bundle = findBundleByName(name);
         Function<String, String> desk = new OrderDesk(bundleContext).component();
         String activations = desk.apply("activations");
-        AtomicBoolean stopped = new AtomicBoolean();
         AtomicInteger taken = new AtomicInteger();
         FutureTask<Integer> offers = caller(() -> {
             int offered = 0;
@@ -107,7 +119,7 @@ public class ReplacementCase extends KarafTestSupport {
             }
             return taken.get();
         });
-        await().atMost(Containers.TIMEOUT).until(() -> taken.get() > 0 || offers.isDone());
+        await().atMost(Containers.TIMEOUT).until(() -> taken.get() > 0 || offers.isDone() || polls.isDone());
 
         CountDownLatch refreshed = new CountDownLatch(1); // the command does not wait for the refresh
         bundleContext.addFrameworkListener(event -> {
@@ -120,7 +132,7 @@ public class ReplacementCase extends KarafTestSupport {
                 + upgrade(bundle, version).toUri());
         assertTrue("packages refreshed", refreshed.await(5, TimeUnit.MINUTES));
         int before = taken.get();
-        await().atMost(Containers.TIMEOUT).until(() -> taken.get() > before || offers.isDone());
+        await().atMost(Containers.TIMEOUT).until(() -> taken.get() > before || offers.isDone() || polls.isDone());
         stopped.set(true);
 
         int offered = offers.get(5, TimeUnit.MINUTES);
@@ -132,10 +144,11 @@ public class ReplacementCase extends KarafTestSupport {
         assertEquals(activations, desk.apply("activations"));
     }
 
-    private static <T> FutureTask<T> caller(Callable<T> calls) {
+    private <T> FutureTask<T> caller(Callable<T> calls) {
         FutureTask<T> task = new FutureTask<>(calls);
         Thread thread = new Thread(task, "caller");
         thread.setDaemon(true);
+        callers.add(thread);
         thread.start();
         return task;
     }
