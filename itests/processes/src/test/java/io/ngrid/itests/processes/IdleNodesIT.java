@@ -64,9 +64,9 @@ class IdleNodesIT {
         List<PlainProcess> followers = cluster.others(leader);
         followers.get(0).send("consume " + cluster.path("taken"));
         followers.get(1).send("produce " + cluster.path("offered") + " 4 2500 0 0");
-        await().atMost(LONG)
-                .until(() -> cluster.ledger("offered").elements("end").size() == 4);
-        cluster.awaitDrained(followers.get(0));
+        cluster.awaitWhileGrowing(
+                "offered", () -> cluster.ledger("offered").elements("end").size() == 4);
+        cluster.awaitDrained(followers.get(0), "taken");
         cluster.nodes().forEach(node -> node.query("finish"));
         cluster.awaitEqualHashes();
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -326,9 +327,20 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return new Ledger(List.copyOf(lines));
     }
 
-    /** Waits until a consumer has found the queue empty twice in a row after its last element. */
-    void awaitDrained(PlainProcess consumer) {
+    /** Waits until a consumer has found the queue empty twice in a row after its last element, which it records in the ledger. */
+    void awaitDrained(PlainProcess consumer, String ledger) {
         long before = consumer.count("EMPTY");
-        await().atMost(LONG).until(() -> consumer.count("EMPTY") >= before + 2);
+        awaitWhileGrowing(ledger, () -> consumer.count("EMPTY") >= before + 2);
+    }
+
+    /** Fails only if the ledger records no successful call for a long time, because the duration of a load depends on the machine. */
+    void awaitWhileGrowing(String ledger, BooleanSupplier done) {
+        while (!done.getAsBoolean()) {
+            int before = ledger(ledger).elements("ok").size();
+            await("progress in " + ledger)
+                    .atMost(LONG)
+                    .until(() ->
+                            done.getAsBoolean() || ledger(ledger).elements("ok").size() > before);
+        }
     }
 }

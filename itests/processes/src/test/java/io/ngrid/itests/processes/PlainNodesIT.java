@@ -32,7 +32,7 @@ class PlainNodesIT {
         cluster.start(cluster.number(leader));
         await().atMost(LONG)
                 .until(() -> cluster.ledger("offered").elements("end").size() == THREADS);
-        cluster.awaitDrained(consumer);
+        cluster.awaitDrained(consumer, "taken");
 
         Comparison comparison = Comparison.of(cluster.ledger("offered"), cluster.ledger("taken"));
         System.out.println("leader killed: " + comparison + " unknown offers=" + comparison.unknownOffers()

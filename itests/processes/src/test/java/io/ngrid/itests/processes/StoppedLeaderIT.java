@@ -53,7 +53,7 @@ class StoppedLeaderIT {
                         && !cluster.ledger("taken").elements("end").isEmpty());
         PlainProcess consumer = restarted(2);
         consumer.send("consume " + cluster.path("rest"));
-        cluster.awaitDrained(consumer);
+        cluster.awaitDrained(consumer, "rest");
 
         Comparison comparison = Comparison.of(cluster.ledger(ledgers), cluster.ledger("taken", "rest"));
         List<String> stale = staleReads();
