@@ -44,6 +44,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class HotUpgradeIT {
     private static final String COMMAND_ACL = "org.apache.karaf.command.acl.ngrid.cfg";
 
+    /** By default, the first node is upgraded manually, so that one run covers both procedures. */
+    private static final boolean INSTALLER_ONLY = Boolean.getBoolean("ngrid.upgrade.installerOnly");
+
     /**
      * Qpid JMS does not wait for a send within a transaction. If the server closes first, it tells the exception listener, and
      * the commit fails. An exception from a call would end the client, and fail the test.
@@ -94,7 +97,7 @@ class HotUpgradeIT {
         Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
         CLUSTER.followersThenLeader(node -> {
             Map<String, String> configuration = node.configuration();
-            if (node == nodes.get(0)) {
+            if (node == nodes.get(0) && !INSTALLER_ONLY) {
                 node.run("kar:install file:" + built.file());
                 CLUSTER.replaceAllBundles(node, last, built, "ngrid", "ngrid-amqp", "ngrid-jms", "ngrid-jakarta-jms");
                 assertThat(node.configuration()).containsAllEntriesOf(configuration);

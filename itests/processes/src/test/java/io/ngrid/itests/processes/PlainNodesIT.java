@@ -2,7 +2,6 @@ package io.ngrid.itests.processes;
 
 import static io.ngrid.itests.processes.PlainCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
 import org.junit.jupiter.api.Tag;
@@ -27,11 +26,12 @@ class PlainNodesIT {
         PlainProcess producer = cluster.others(leader).get(1);
         consumer.send("consume " + cluster.path("taken"));
         producer.send("produce " + cluster.path("offered") + " " + THREADS + " " + each + " 0 0");
-        await().atMost(LONG).until(() -> cluster.ledger("offered").lines().size() > THREADS * each / 3);
+        cluster.awaitWhileGrowing(
+                "offered", () -> cluster.ledger("offered").lines().size() > THREADS * each / 3);
         leader.kill();
         cluster.start(cluster.number(leader));
-        await().atMost(LONG)
-                .until(() -> cluster.ledger("offered").elements("end").size() == THREADS);
+        cluster.awaitWhileGrowing(
+                "offered", () -> cluster.ledger("offered").elements("end").size() == THREADS);
         cluster.awaitDrained(consumer, "taken");
 
         Comparison comparison = Comparison.of(cluster.ledger("offered"), cluster.ledger("taken"));
