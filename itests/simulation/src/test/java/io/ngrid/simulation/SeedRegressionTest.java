@@ -102,9 +102,10 @@ class SeedRegressionTest {
     /**
      * [S5] Calls wait for their turns on a node with a long backlog, which exceeded the time that the simulator allowed.
      * [Q6] A redriven element blocks a retry in a strict queue.
+     * [S1] Late reports of one gap made a proxy resend its whole window every 25 ms.
      */
     @ParameterizedTest
-    @ValueSource(longs = {660_204, 660_235})
+    @ValueSource(longs = {660_204, 660_235, 807_198})
     @Tag("full")
     void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);

@@ -333,8 +333,9 @@ public final class ClientProxy {
                         now);
             }
         } else if (response instanceof Response.Gap gap) {
-            if (writes.inFlight(gap.session(), gap.sequence()) != null && gap.from() <= gap.sequence()) {
-                writes.fillGap(gap.from(), now);
+            PendingWrite write = writes.inFlight(gap.session(), gap.sequence());
+            if (write != null && gap.from() <= gap.sequence()) {
+                writes.onGap(write, gap.from(), now);
             }
         } else if (response instanceof Response.SessionUnknown unknown) {
             if (unknown.session().equals(writes.session())) {

@@ -37,6 +37,8 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     int attempts;
     /** How many of those attempts the leader has rejected. */
     int rejectedAttempts;
+    /** How many attempts on the current connection have no response yet. */
+    int unansweredAttempts;
 
     @Nullable
     Rejection rejection;
@@ -109,6 +111,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         sequence = 0;
         attempts = 0;
         rejectedAttempts = 0;
+        unansweredAttempts = 0;
         rejection = null;
         refusal = null;
         needsResend = false;

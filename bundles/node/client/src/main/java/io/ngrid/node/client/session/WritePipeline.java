@@ -108,7 +108,10 @@ final class WritePipeline {
 
     /** Resends all writes in flight, in order, after a change of leader or connection. */
     void resendAll(long connection) {
-        window.from(0).forEach(write -> send(write, connection));
+        for (PendingWrite write : window.from(0)) {
+            write.unansweredAttempts = 0;
+            send(write, connection);
+        }
     }
 
     /** Records that an attempt was not executed [S4]. */
@@ -121,19 +124,35 @@ final class WritePipeline {
         write.rejection = rejection;
     }
 
+    /** Handles a response that requires another attempt after the backoff. */
     void resendLater(PendingWrite write, long now) {
+        countResponse(write);
         markForResend(write);
         resendTimer.scheduleAfterBackoff(now);
     }
 
+    /** Handles a response that requires another attempt without a backoff. */
     void resendSoon(PendingWrite write, long now) {
+        countResponse(write);
         markForResend(write);
         resendTimer.scheduleSoon(now);
     }
 
-    void fillGap(long from, long now) {
-        window.from(from).forEach(this::markForResend);
-        resendTimer.scheduleSoon(now);
+    /**
+     * Resends from the start of a gap, unless another attempt of the write is in flight or scheduled. Every write after a gap reports it, and
+     * each of those responses would otherwise add the whole window to the log again.
+     */
+    void onGap(PendingWrite write, long from, long now) {
+        countResponse(write);
+        if (write.unansweredAttempts == 0 && !write.needsResend) {
+            window.from(from).forEach(this::markForResend);
+            resendTimer.scheduleSoon(now);
+        }
+    }
+
+    /** A late response from an earlier connection makes the count too low, which only causes an additional resend. */
+    private static void countResponse(PendingWrite write) {
+        write.unansweredAttempts = Math.max(0, write.unansweredAttempts - 1);
     }
 
     private void markForResend(PendingWrite write) {
@@ -165,6 +184,7 @@ final class WritePipeline {
     private void send(PendingWrite write, long connection) {
         boolean resent = write.attempts > 0;
         write.attempts++;
+        write.unansweredAttempts++;
         clearResendMark(write);
         // a wake is valid only on its connection [S5]
         long wake = write.wakeConnection == connection ? write.wake : 0;

@@ -266,16 +266,42 @@ class ClientProxyTest {
             script.offer("" + i);
         }
         script.sent();
-        for (int i = 2; i <= 100; i++) {
-            script.gap(i, 1);
+        for (int millisBetweenResponses : List.of(0, 1, 30)) {
+            for (int i = 2; i <= 100; i++) {
+                script.gap(i, 1);
+                script.advanceMillis(millisBetweenResponses);
+            }
+            script.advanceMillis(1_000);
+            assertThat(script.sent()).as("one resend of each write").hasSize(100);
         }
-        assertThat(script.sent()).hasSize(100);
-        script.advanceMillis(24);
-        assertThat(script.sent()).isEmpty();
-        script.advanceMillis(1);
-        assertThat(script.sent()).as("one more resend of the unanswered writes").hasSize(100);
+    }
+
+    @Test
+    void fillsGapAlthoughFormerLeaderHasNotAnswered() {
+        script.connected();
+        script.offer("a");
+        script.offer("b");
+        script.leader("other");
+        script.sent();
+        script.gap(2, 1);
+        assertThat(script.sent()).containsExactly("write 1 floor 1 resent offer a", "write 2 floor 1 resent offer b");
+    }
+
+    @Test
+    void resendsOnlyTheRejectedWriteIfItsRejectionOvertakesAGap() {
+        script.connected();
+        script.offer("a");
+        script.offer("b");
+        script.offer("c");
+        script.gap(2, 1);
+        script.sent();
+        script.reject(3, RejectReason.OVERLOADED);
+        script.gap(3, 1);
         script.advanceMillis(1_000);
-        assertThat(script.sent()).isEmpty();
+        assertThat(script.sent()).containsExactly("write 3 floor 1 resent offer c");
+
+        script.gap(3, 2);
+        assertThat(script.sent()).containsExactly("write 2 floor 1 resent offer b", "write 3 floor 1 resent offer c");
     }
 
     // ---- not executed [S4]
