@@ -87,9 +87,11 @@ final class StatusCheck {
                             "[M9]",
                             () -> "the cluster does not settle: " + cluster.states());
             cluster.monitor().check();
+            int installs = cluster.monitor().logs.installs();
             cluster.time().runFor(SAMPLE_NANOS);
             List<Expected> current = expected();
-            if (!current.equals(expected)) {
+            // A node sends no heartbeats while it installs a snapshot, although it is connected.
+            if (!current.equals(expected) || cluster.monitor().logs.installs() != installs) {
                 expected = current;
                 since = cluster.time().now();
             }

@@ -103,9 +103,10 @@ class SeedRegressionTest {
      * [S5] Calls wait for their turns on a node with a long backlog, which exceeded the time that the simulator allowed.
      * [Q6] A redriven element blocks a retry in a strict queue.
      * [S1] Late reports of one gap made a proxy resend its whole window every 25 ms.
+     * [M9] The simulator compared the status while a node was installing a snapshot.
      */
     @ParameterizedTest
-    @ValueSource(longs = {660_204, 660_235, 807_198})
+    @ValueSource(longs = {660_204, 660_235, 807_198, 811_268})
     @Tag("full")
     void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
