@@ -277,6 +277,22 @@ class ClientProxyTest {
     }
 
     @Test
+    void waitsBeforeFillingAGapAgain() {
+        script.connected();
+        script.offer("a");
+        script.offer("b");
+        script.gap(2, 1);
+        script.sent();
+        script.gap(2, 1);
+        script.advanceMillis(24);
+        assertThat(script.sent()).isEmpty();
+        script.advanceMillis(1);
+        assertThat(script.sent()).hasSize(2);
+        script.advanceMillis(1_000);
+        assertThat(script.sent()).isEmpty();
+    }
+
+    @Test
     void fillsGapAlthoughFormerLeaderHasNotAnswered() {
         script.connected();
         script.offer("a");
