@@ -74,6 +74,7 @@ final class WaitingCalls {
 
     void clear() {
         lists.clear();
+        counts = OrderedMap.empty();
         resetReported();
     }
 

@@ -311,4 +311,8 @@ final class ProxyScript implements ClientProxy.Out {
                 ? "offer " + new String(offer.bodies().get(0), StandardCharsets.UTF_8)
                 : "poll";
     }
+
+    void recover() {
+        proxy.recover(now);
+    }
 }

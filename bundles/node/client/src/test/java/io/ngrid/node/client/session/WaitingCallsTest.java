@@ -33,6 +33,16 @@ class WaitingCallsTest {
         assertThat(script.proxy.waiters()).isEmpty();
     }
 
+    /** [D5] Recovery adds the waiting calls again. */
+    @Test
+    void countsWaiterOnceAfterRecovery() {
+        PendingWrite poll = script.pollWaiting(5_000);
+        script.empty(1);
+        script.recover();
+        assertThat(poll).isNotDone();
+        assertThat(script.proxy.waiters().get("q")).isEqualTo(1);
+    }
+
     @Test
     void offerToAFullQueueWaitsForRoom() {
         CompletableFuture<GridClient.WriteResult> offer = script.offerWaiting("a", 5_000);
