@@ -400,7 +400,7 @@ public final class Simulation {
                 : consumers.waitingTurns() * plan.electionTimeout().toNanos();
         await(
                 "[S4]",
-                "all pending calls complete, " + workload.pending() + " are in flight",
+                "the pending calls of all workloads complete",
                 Math.max(plan.operationTimeoutNanos(), 5 * SECOND) + plan.operationTimeoutNanos() + turns + GRACE,
                 () -> workload.pending() == 0
                         && (consumers == null || consumers.pending() == 0)

@@ -39,6 +39,12 @@ final class WakeScheduler {
     /** What each byte of such an offer adds to the pause, so that they write at most 1 MB/s to the log. */
     static final long PAUSE_NANOS_PER_BYTE = 1_000;
 
+    /**
+     * The additional pause after all waiters have failed. Nodes report only counts, so a caller that fits may have
+     * replaced one that has failed.
+     */
+    static final long RETRY_NANOS = 30_000_000_000L;
+
     /** How long the failed offers of a queue are remembered without a waiter. A step waits again only after its result. */
     private static final long MEMORY_NANOS = 5_000_000_000L;
 
@@ -130,7 +136,27 @@ final class WakeScheduler {
             if (last == null || state.hasRoom(key.queue, last.count(), last.bytes())) {
                 return ready;
             }
-            return nowNanos - pauseEndsNanos >= 0 && failures < 2 * rotation() ? Math.min(1, ready) : 0;
+            long delay = failures < 2 * rotation() ? 0 : RETRY_NANOS;
+            return nowNanos - pauseEndsNanos >= delay ? Math.min(1, ready) : 0;
+        }
+
+        /**
+         * Sets the number of a node's waiters. One that leaves without a wake may be one that has failed, so the others
+         * keep their remaining wakes, and get at least one.
+         */
+        void setWaiters(Member member, int count) {
+            boolean mayHaveFailed = failures > 0
+                    && count < waiters.getOrDefault(member, 0)
+                    && outstanding.values().stream().noneMatch(wake -> wake.member.equals(member));
+            long remaining = mayHaveFailed ? Math.max(1, 2 * rotation() - failures) : 0;
+            if (count > 0) {
+                waiters.put(member, count);
+            } else {
+                waiters.remove(member);
+            }
+            if (mayHaveFailed) {
+                failures = (int) Math.max(0, 2 * rotation() - remaining);
+            }
         }
 
         void expect(Proposal proposal, int count) {
@@ -214,11 +240,7 @@ final class WakeScheduler {
 
     void setInterest(Member from, String queue, boolean room, int waiters) {
         WaitList list = queues.computeIfAbsent(new Key(queue, room), WaitList::new);
-        if (waiters > 0) {
-            list.waiters.put(from, waiters);
-        } else {
-            list.waiters.remove(from);
-        }
+        list.setWaiters(from, waiters);
         active.add(list);
     }
 
@@ -288,10 +310,11 @@ final class WakeScheduler {
 
     void disconnected(Member member) {
         for (WaitList list : queues.values()) {
-            if (list.waiters.remove(member) != null) {
+            removeWakes(list, wake -> wake.member.equals(member));
+            if (list.waiters.containsKey(member)) {
+                list.setWaiters(member, 0);
                 active.add(list);
             }
-            removeWakes(list, wake -> wake.member.equals(member));
         }
     }
 

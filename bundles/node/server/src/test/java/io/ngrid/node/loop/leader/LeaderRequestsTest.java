@@ -715,12 +715,7 @@ class LeaderRequestsTest {
     /** [S5] Two free slots wake a caller that needs three. Its wait must not write one entry after another. */
     @Test
     void wokenOfferThatDoesNotFitIsTriedAgainWhenItMayFit() {
-        LeaderScript script = LeaderScript.ready();
-        script.write(1, new QueueAction.Offer("q", Collections.nCopies(98, new byte[1])));
-        script.commit();
-        script.responses();
-
-        offerThreeWithoutSuccess(script, 2, waitForRoom(script).orElseThrow());
+        LeaderScript script = afterFailedOffer();
         script.send(new Request.Interest("q", true, 2));
         script.advance(WakeScheduler.PAUSE_NANOS + 3 * WakeScheduler.PAUSE_NANOS_PER_BYTE - 1);
         assertThat(script.responses()).isEmpty();
@@ -735,6 +730,52 @@ class LeaderRequestsTest {
         script.write(4, poll());
         script.commit();
         assertThat(wake(script)).as("there is room for three").isPresent();
+    }
+
+    /** [S5] The failure of a caller that has left says nothing about the caller behind it. */
+    @Test
+    void wakesRemainingOfferWhenFailedOneLeaves() {
+        LeaderScript script = afterFailedOffer();
+        script.send(new Request.Interest("q", true, 2));
+        script.send(new Request.Interest("q", true, 1));
+        script.advance(2 * WakeScheduler.PAUSE_NANOS);
+        offerThreeWithoutSuccess(script, 3, wake(script).orElseThrow());
+
+        script.send(new Request.Interest("q", true, 1));
+        script.advance(100 * WakeScheduler.PAUSE_NANOS);
+        assertThat(wake(script)).as("the remaining offer has failed too").isEmpty();
+    }
+
+    @Test
+    void wakesOfferThatArrivesAfterFailedOneHasLeft() {
+        LeaderScript script = afterFailedOffer();
+        script.send(new Request.Interest("q", true, 1));
+        script.send(new Request.Interest("q", true, 0));
+        script.advance(2 * WakeScheduler.PAUSE_NANOS);
+        assertThat(waitForRoom(script)).isPresent();
+    }
+
+    /** [S5] The counts do not show whether the failed caller waits again or another one has replaced it. */
+    @Test
+    void wakesOneOfferPeriodicallyAfterAllHaveFailed() {
+        LeaderScript script = afterFailedOffer();
+        for (long sequence = 3; sequence < 6; sequence++) {
+            script.send(new Request.Interest("q", true, 1));
+            script.advance(WakeScheduler.RETRY_NANOS);
+            assertThat(wake(script)).isEmpty();
+            script.advance(2 * WakeScheduler.PAUSE_NANOS);
+            offerThreeWithoutSuccess(script, sequence, wake(script).orElseThrow());
+        }
+    }
+
+    /** Returns a leader whose queue has two free slots, after a woken offer of three elements. */
+    private static LeaderScript afterFailedOffer() {
+        LeaderScript script = LeaderScript.ready();
+        script.write(1, new QueueAction.Offer("q", Collections.nCopies(98, new byte[1])));
+        script.commit();
+        script.responses();
+        offerThreeWithoutSuccess(script, 2, waitForRoom(script).orElseThrow());
+        return script;
     }
 
     /** [S5] Smaller offers must neither take every place that becomes free, nor wait for room that does not come. */
