@@ -105,9 +105,10 @@ class SeedRegressionTest {
      * [S1] Late reports of one gap made a proxy resend its whole window every 25 ms.
      * [M9] The simulator compared the status while a node was installing a snapshot.
      * [S5] A call was never woken, because an earlier one had not fitted and had then left.
+     * [R7] The leader stopped counting the results below the floor of a write that it did not propose.
      */
     @ParameterizedTest
-    @ValueSource(longs = {660_204, 660_235, 807_198, 811_268, 813_568})
+    @ValueSource(longs = {660_204, 660_235, 807_198, 811_268, 813_568, 814_090})
     @Tag("full")
     void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);

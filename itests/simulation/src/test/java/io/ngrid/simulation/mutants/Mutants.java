@@ -662,7 +662,7 @@ public final class Mutants {
                     "161",
                     "a session remembers results of any size",
                     LOOP + "leader/RememberedResults.java",
-                    " || isFullBefore(sequence)",
+                    " || isFullBefore(sequence, floor, closed)",
                     ""),
             Mutant.of(
                     "162",

@@ -36,7 +36,7 @@ final class RememberedResults {
         }
     }
 
-    /** Forgets the sequences that a request settles. */
+    /** Forgets the sequences that a request settles. Call it only if the request is proposed, because the state keeps their results otherwise. */
     void settle(long floor, List<Long> closed) {
         if (sizes.isEmpty() && deferred.isEmpty()) {
             return;
@@ -54,9 +54,12 @@ final class RememberedResults {
         deferred.remove(sequence);
     }
 
-    /** Counts the result of a write, or defers the write and returns false. Only lower sequences count, so the floor is never deferred. */
-    boolean tryAdd(long sequence, long size) {
-        if ((!deferred.isEmpty() && deferred.first() < sequence) || isFullBefore(sequence)) {
+    /**
+     * Counts the result of a write, or defers the write and returns false. Only lower sequences that its request does not settle count, so the
+     * floor is never deferred.
+     */
+    boolean tryAdd(long sequence, long size, long floor, List<Long> closed) {
+        if (isDeferredBefore(sequence, floor, closed) || isFullBefore(sequence, floor, closed)) {
             deferred.add(sequence);
             return false;
         }
@@ -64,13 +67,21 @@ final class RememberedResults {
         return true;
     }
 
-    private boolean isFullBefore(long sequence) {
-        return bytes >= limits.rememberedBytes()
-                && bytes
-                                - sizes.tailMap(sequence).values().stream()
-                                        .mapToLong(Long::longValue)
-                                        .sum()
-                        >= limits.rememberedBytes();
+    private boolean isDeferredBefore(long sequence, long floor, List<Long> closed) {
+        if (!deferred.isEmpty()) { // the proxy will not resend a write that it has settled
+            deferred.headSet(floor).clear();
+            closed.forEach(deferred::remove);
+        }
+        return !deferred.isEmpty() && deferred.first() < sequence;
+    }
+
+    private boolean isFullBefore(long sequence, long floor, List<Long> closed) {
+        if (bytes < limits.rememberedBytes() || sequence <= floor) {
+            return false;
+        }
+        TreeMap<Long, Long> kept = new TreeMap<>(sizes.subMap(floor, sequence));
+        closed.forEach(kept::remove);
+        return kept.values().stream().mapToLong(Long::longValue).sum() >= limits.rememberedBytes();
     }
 
     /** Counts the result of a write that is proposed. An earlier attempt may have been executed, so the larger estimate remains. */

@@ -119,7 +119,6 @@ final class WriteSequencer {
 
     /** Returns false if a write of a batch must be deferred. */
     private boolean reserveResults(Command.Batch command, RememberedResults results, GridState state) {
-        results.settle(command.floor(), command.closed());
         long sequence = command.first();
         long largestPut = 0;
         for (Command.Step step : command.steps()) {
@@ -129,22 +128,25 @@ final class WriteSequencer {
             if (step instanceof Command.Single single && single.action() instanceof MapAction.Put put) {
                 largestPut = Math.max(largestPut, put.value().length);
             }
-            if (!results.tryAdd(sequence, size)) {
+            if (!results.tryAdd(sequence, size, command.floor(), command.closed())) {
                 return false;
             }
             sequence += step.count();
         }
+        results.settle(command.floor(), command.closed());
         return true;
     }
 
     /** Returns false if a write must be deferred. One that the state has settled adds no result, and its caller needs the stored one. */
     private boolean reserveResult(Request.Write write, RememberedResults results, GridState state) {
-        results.settle(write.floor(), write.closed());
         if (write.resent() && state.isSettled(write.session(), write.sequence())) {
             results.add(write.sequence(), 0);
-            return true;
+        } else if (!results.tryAdd(
+                write.sequence(), resultSizes.expected(state, write.action()), write.floor(), write.closed())) {
+            return false;
         }
-        return results.tryAdd(write.sequence(), resultSizes.expected(state, write.action()));
+        results.settle(write.floor(), write.closed());
+        return true;
     }
 
     /** The cost of a batch, or null if its writes must be checked one at a time. */

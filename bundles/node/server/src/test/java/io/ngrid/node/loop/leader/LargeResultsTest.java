@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small requests with large results and answers [R7]. */
 class LargeResultsTest {
@@ -134,6 +135,24 @@ class LargeResultsTest {
         assertThat(leader.responses()).singleElement().isInstanceOf(Response.Executed.class);
     }
 
+    /** A poll can overtake queued writes that have an older floor. If it is deferred, the state does not learn its floor. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deferredWriteReleasesNoResults(boolean raisesFloor) {
+        removeInOneBatch(9);
+        leader.responses();
+        long floor = raisesFloor ? 9 : 1;
+        List<Long> closed = raisesFloor ? List.of() : List.of(2L, 3L);
+
+        leader.send(new Request.Write(LeaderScript.SESSION, 10, floor, closed, false, 0, remove(10)));
+        resendRemoval(9, 1);
+        assertThat(deferred()).containsExactly(10L, 9L);
+
+        leader.send(new Request.Write(LeaderScript.SESSION, 9, floor, closed, true, 0, remove(9)));
+        leader.commit();
+        assertThat(leader.responses()).singleElement().isInstanceOf(Response.Executed.class);
+    }
+
     @Test
     void newLeaderCountsTheStoredResults() {
         removeInOneBatch(8);
@@ -141,9 +160,8 @@ class LargeResultsTest {
         RememberedResults results = new RememberedResults(
                 LIMITS, leader.state().sessions().get(LeaderScript.SESSION).get());
 
-        assertThat(results.tryAdd(9, 0)).isFalse();
-        results.settle(2, List.of());
-        assertThat(results.tryAdd(9, 0)).isTrue();
+        assertThat(results.tryAdd(9, 0, 1, List.of())).isFalse();
+        assertThat(results.tryAdd(9, 0, 2, List.of())).isTrue();
     }
 
     static Stream<Action> writesOfANewKey() {
