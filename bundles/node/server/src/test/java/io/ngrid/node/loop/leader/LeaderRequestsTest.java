@@ -755,6 +755,34 @@ class LeaderRequestsTest {
         assertThat(waitForRoom(script)).isPresent();
     }
 
+    @Test
+    void wakesOtherNodeWhenNodeOfFailedOfferDisconnects() {
+        LeaderScript script = twoNodesWaitingAfterFailedOffer();
+        script.disconnect(LeaderScript.NODE);
+        script.advance(2 * WakeScheduler.PAUSE_NANOS);
+        assertThat(wake(script)).isPresent();
+    }
+
+    @Test
+    void wakesOtherNodeWhenNodeOfFailedOfferDisconnectsWithUnusedWake() {
+        LeaderScript script = twoNodesWaitingAfterFailedOffer();
+        script.advance(2 * WakeScheduler.PAUSE_NANOS);
+        assertThat(wake(script)).as("the wake of the first node").isPresent();
+
+        script.disconnect(LeaderScript.NODE);
+        script.advance(1);
+        assertThat(wake(script)).isPresent();
+    }
+
+    private static LeaderScript twoNodesWaitingAfterFailedOffer() {
+        LeaderScript script = afterFailedOffer();
+        Request interest = new Request.Interest("q", true, 1);
+        script.send(interest);
+        script.send(LeaderScript.OTHER, interest);
+        assertThat(wake(script)).as("the pause has not ended").isEmpty();
+        return script;
+    }
+
     /** [S5] The counts do not show whether the failed caller waits again or another one has replaced it. */
     @Test
     void wakesOneOfferPeriodicallyAfterAllHaveFailed() {

@@ -157,7 +157,11 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     }
 
     void send(Request request) {
-        requests.request(NODE, request, now);
+        send(NODE, request);
+    }
+
+    void send(Member from, Request request) {
+        requests.request(from, request, now);
         requests.endTurn();
     }
 
