@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.api.AtomicPart;
@@ -147,13 +148,13 @@ class SharedLimitsTest {
     }
 
     @AfterEach
-    void stop() throws Exception {
-        server.close();
-        for (AutoCloseable client : opened) {
-            client.close();
-        }
-        node.close();
-        threads.shutdownNow();
+    void stop() {
+        // Each step runs even if an earlier one throws, so that a failed case leaves no node running.
+        assertAll(
+                server::close,
+                () -> assertAll(opened.stream().map(client -> client::close)),
+                node::close,
+                threads::shutdownNow);
         assertThat(memory()).isZero();
     }
 
