@@ -46,11 +46,9 @@ class LargeResultsTest {
 
     private void writeOnOtherNode(Action action) {
         otherSequence++;
-        leader.requests.request(
+        leader.send(
                 LeaderScript.OTHER,
-                new Request.Write(LeaderScript.OTHER_SESSION, otherSequence, 1, List.of(), false, 0, action),
-                leader.now);
-        leader.requests.endTurn();
+                new Request.Write(LeaderScript.OTHER_SESSION, otherSequence, 1, List.of(), false, 0, action));
     }
 
     private static MapAction.Put put(int key) {
