@@ -47,6 +47,14 @@ public interface GridClient {
     /** Like {@link #write}, but the operation waits briefly for the next call of this thread, to share its message. */
     CompletableFuture<WriteResult> writeWithNext(Action action, long timeoutNanos);
 
+    /**
+     * Like {@link #write}, for an automatic renewal of a lease. It overtakes the writes that have no sequence yet, so no other call may depend on
+     * its position [R7].
+     */
+    default CompletableFuture<WriteResult> renew(Action action, long timeoutNanos) {
+        return write(action, timeoutNanos);
+    }
+
     /** Sends the writes that wait for the next call. */
     default void flush() {}
 

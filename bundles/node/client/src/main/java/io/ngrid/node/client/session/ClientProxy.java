@@ -110,7 +110,7 @@ public final class ClientProxy {
         call.id = ++lastId;
         // A lock renewal may overtake other writes, because none depends on it, and the lock could expire behind a
         // backlog [R7].
-        boolean renews = call instanceof PendingWrite write && write.action instanceof LockAction.Renew;
+        boolean renews = call instanceof PendingWrite write && (write.renews || write.action instanceof LockAction.Renew);
         call.arrival = renews ? Long.MIN_VALUE + call.id : ++lastArrival;
         completer.accept(call);
         if (retired) {

@@ -223,6 +223,13 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
+    public CompletableFuture<WriteResult> renew(Action action, long timeoutNanos) {
+        PendingWrite write = new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner);
+        write.renews = true;
+        return submit(write, false);
+    }
+
+    @Override
     public void flush() {
         inbox.flush();
     }

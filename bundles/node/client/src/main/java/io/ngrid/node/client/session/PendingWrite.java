@@ -26,6 +26,9 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     final long waitNanos;
     private final long bytes;
 
+    /** Whether it is an automatic renewal, which overtakes other writes [R7]. Set before it is submitted. */
+    boolean renews;
+
     Phase phase = Phase.QUEUED;
     long sequence;
     /** When it was first sent with the current sequence. */
