@@ -58,6 +58,10 @@ public final class NodeSettings {
     /** This node's limit on the element state of queues [Q33]. */
     public static final NodeOption<Long> QUEUES_MEMORY_MAX = option("queues.memory.max", BYTES, "");
 
+    /** When this node's asynchronous calls block [R7]. */
+    public static final NodeOption<Backpressure> BACKPRESSURE =
+            option("backpressure", Value.oneOf(Backpressure.class), "adaptive");
+
     /** All keys, in the order of the manual and of the shipped file. */
     public static final List<Section<Builder>> SECTIONS = List.of(
             new Section<>(
@@ -197,6 +201,12 @@ public final class NodeSettings {
                                     + " `SessionExpiredException`.")),
             new Section<>(
                     "Flow control",
+                    BACKPRESSURE
+                            .configKey()
+                            .described("When this node's asynchronous calls block. With `fixed`, they block only at"
+                                    + " 65,536 pending calls or 64 MiB, so an overload can make them time out. With"
+                                    + " `adaptive`, they also block once the pending calls need most of"
+                                    + " `operation.timeout` to complete."),
                     ConfigKey.of("replication.lag.max", BYTES, Builder::replicationLagMax)
                             .byDefault(DEFAULTS.replicationLagMax())
                             .within("64K to 1T")
