@@ -2,6 +2,7 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.NodeState;
 import io.ngrid.simulation.check.Call;
+import io.ngrid.spi.Configuration;
 import io.ngrid.testkit.Loss;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -10,7 +11,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * A fault that persists after all others have healed: a slow, hung or nearly full disk, a broken link between two
- * nodes, or both on one node. The rest of the cluster must elect a leader promptly and accept writes.
+ * nodes, or both on one node. The rest of the cluster must elect a leader promptly and accept writes. If a third
+ * voter can lead, that includes both ends of the link [E6].
  */
 final class PersistentFault {
     private enum Kind {
@@ -24,7 +26,7 @@ final class PersistentFault {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final long HOUR = 3_600 * SECOND;
 
-    /** Number of consecutive writes that must succeed on every node that can reach the leader. */
+    /** Number of consecutive writes that must succeed on every node that must be served or can reach the leader. */
     private static final int WRITES = 5;
 
     private final SimulatedCluster cluster;
@@ -74,6 +76,10 @@ final class PersistentFault {
                 "a leader within three election timeouts",
                 3 * timeout + timeout / 3 + SECOND / 2,
                 this::hasLeader);
+        if (isLinkBroken && hasThirdVoter()) {
+            // Transfers during the earlier faults may have raised the delay from 2 to 16 election timeouts.
+            await("[E6]", "a leader that reaches both ends of the broken link", 20 * timeout + SECOND, this::servesAll);
+        }
         for (int i = 0; i < callers.length; i++) {
             Caller caller = callers[i];
             SimulatedNode node = cluster.nodes().get(i);
@@ -107,13 +113,30 @@ final class PersistentFault {
                 return false;
             }
             successes = latest.isCompletedExceptionally() ? 0 : successes + 1;
-            if (successes > WRITES || !reachesLeader(node)) {
+            if (successes > WRITES || !(mustBeServed(node) || reachesLeader(node))) {
                 return true;
             }
             pausedUntil = cluster.time().now() + 10 * MILLI;
             latest = caller.call(new Call.Remove(Workload.MAP, "none", -1), 0, 2 * SECOND, () -> {});
             return false;
         }
+    }
+
+    private boolean hasThirdVoter() {
+        return healthy().stream().anyMatch(node -> node != victim && node != peer && isWorkingVoter(node));
+    }
+
+    private boolean isWorkingVoter(SimulatedNode node) {
+        Configuration configuration = cluster.configuration();
+        return node.isMember() && configuration != null && configuration.voters().stream().anyMatch(node::is);
+    }
+
+    private boolean mustBeServed(SimulatedNode node) {
+        return hasThirdVoter() && isWorkingVoter(node);
+    }
+
+    private boolean servesAll() {
+        return hasLeader() && healthy().stream().filter(this::mustBeServed).allMatch(this::reachesLeader);
     }
 
     private boolean reachesLeader(SimulatedNode node) {

@@ -6,6 +6,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.VoterSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Explains to operators why a node has no leader. */
@@ -21,7 +22,8 @@ final class NoLeaderReason {
             return "storage failed: this node does not take part in elections and has no leader";
         }
         if (!state.isVoter()) {
-            return state.self.node() + " is not a voter of this cluster and has no leader";
+            return state.self.node() + " is not a voter of this cluster and has no leader"
+                    + unreachableLeader(state).map(cause -> ": " + cause).orElse("");
         }
         Configuration configuration = state.configuration();
         VoterSet needed = configuration.voterSets().stream()
@@ -50,9 +52,29 @@ final class NoLeaderReason {
         if (reachable.size() - failed.size() < quorums.election()) {
             return quorum + "; degraded and unable to vote: " + names(failed);
         }
+        Optional<String> unreachable = unreachableLeader(state);
+        if (unreachable.isPresent()) {
+            return unreachable.get();
+        }
         return (state.hasLostLeader() ? "an election is due" : "waiting one election timeout for an existing leader")
                 + ": " + reachable.size() + " of " + quorums.voters() + " voters are reachable, which is a quorum"
                 + (missing.isEmpty() ? "" : "; missing: " + names(missing));
+    }
+
+    /** Names a leader that another voter still follows. That voter rejects every candidate [E2]. */
+    private static Optional<String> unreachableLeader(ElectionState state) {
+        if (!state.hasLostLeader()) { // the node has just started, and may still be connecting
+            return Optional.empty();
+        }
+        NodeId self = state.self.node();
+        for (PeerLiveness.Voter voter : state.liveVoters()) {
+            NodeId leader = voter.heartbeat().leader();
+            if (leader != null && !leader.equals(self) && !state.liveVoterIds().contains(leader)) {
+                return Optional.of(voter.node() + " follows the leader " + leader + ", which is unreachable from "
+                        + self + "; check the link between " + self + " and " + leader);
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<NodeId> reachable(ElectionState state, VoterSet voters) {

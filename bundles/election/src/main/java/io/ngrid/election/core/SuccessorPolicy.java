@@ -1,9 +1,13 @@
 package io.ngrid.election.core;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.Role;
 import io.ngrid.spi.message.Heartbeat;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides from their heartbeats which voters can take over from this leader [E6]. */
 final class SuccessorPolicy {
@@ -114,6 +118,38 @@ final class SuccessorPolicy {
         return live.stream()
                 .filter(other -> !other.node().equals(voter.node()))
                 .allMatch(other -> voter.reaches(other.node()) && other.reaches(voter.node()));
+    }
+
+    /** The voters that have no contact with this leader in at least one direction. They may also be down. */
+    List<Member> stranded(List<PeerLiveness.Voter> live) {
+        List<Member> stranded = new ArrayList<>(state.configuration().voters());
+        stranded.remove(state.self);
+        for (PeerLiveness.Voter voter : live) {
+            if (voter.reaches(state.self.node())) {
+                stranded.remove(voter.member());
+            }
+        }
+        return stranded;
+    }
+
+    /**
+     * The voters that reach a stranded voter, and all those that this leader serves. Each transfer to one of them increases the number of
+     * served voters, so leadership cannot circulate while the links stay as they are.
+     */
+    Set<NodeId> betterConnected(List<PeerLiveness.Voter> live) {
+        if (stranded(live).isEmpty()) {
+            return Set.of();
+        }
+        List<PeerLiveness.Voter> served =
+                live.stream().filter(voter -> voter.reaches(state.self.node())).toList();
+        return served.stream()
+                .filter(voter -> reachesAll(voter, served) && strandedReachedBy(voter, live) > 0)
+                .map(PeerLiveness.Voter::node)
+                .collect(Collectors.toSet());
+    }
+
+    long strandedReachedBy(PeerLiveness.Voter voter, List<PeerLiveness.Voter> live) {
+        return stranded(live).stream().filter(other -> reaches(voter, other, live)).count();
     }
 
     /** Whether a voter stands aside, in which case leadership stays where an operator has moved it. */

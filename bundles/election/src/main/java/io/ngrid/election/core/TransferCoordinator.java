@@ -6,9 +6,7 @@ import io.ngrid.spi.election.ElectionEffect;
 import io.ngrid.spi.election.ElectionOptions;
 import io.ngrid.spi.election.Role;
 import io.ngrid.spi.message.LeadershipTransfer;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers leadership away from this leader: to a higher ID that is healthy again [E6], to a voter that reaches W
- * voters when the leader does not [E5], to one with space when the leader's disk is full [D3], or immediately on an
- * operator's request or at close.
+ * voters when the leader does not [E5], to one with space when the leader's disk is full [D3], to one that also
+ * reaches a voter whose link to the leader is broken [E6], or immediately on an operator's request or at close.
  *
  * <pre>
  * idle     a voter has been ready long enough      -> stopped: no more proposals are admitted
@@ -43,6 +41,12 @@ final class TransferCoordinator {
     /** The lower limit for a leader that cannot accept writes, because callers are waiting for a new one. */
     private static final int MAX_URGENT_DOUBLINGS = 3;
 
+    /** The election timeouts for which a voter must be better connected. After one, it may not have noticed a node's failure yet. */
+    private static final int LINK_TIMEOUTS = 2;
+
+    /** In election timeouts. It is short, because the growing delay of the handback already limits the cost of a flapping link. */
+    private static final int LINK_WINDOW_TIMEOUTS = 60;
+
     /** [E6] How long leadership stays where an operator has moved it. */
     static final long STAND_ASIDE_NANOS = 600_000_000_000L;
 
@@ -57,11 +61,19 @@ final class TransferCoordinator {
     /** The time since which each voter has been continuously connected, caught up and healthy. */
     private final Map<NodeId, Long> readySince = new TreeMap<>();
 
+    /** The time since which each has also reached all voters, so that a handback waits until a repaired link has proved stable. */
+    private final Map<NodeId, Long> handbackReadySince = new TreeMap<>();
+
     /** The time since which this leader has reached fewer than W voters, or null. */
     private @Nullable Long belowQuorumSince;
 
-    /** The start times of automatic attempts in the last ten minutes, across epochs. */
-    private final Deque<Long> attempts = new ArrayDeque<>();
+    /** The time since which each voter has continuously reached a strict superset of this leader's voters. */
+    private final Map<NodeId, Long> betterConnectedSince = new TreeMap<>();
+
+    private final RecentAttempts attempts = new RecentAttempts(ATTEMPT_WINDOW_NANOS);
+
+    /** The attempts because of a broken link. They count separately, so that earlier handbacks do not keep a voter waiting. */
+    private final RecentAttempts linkAttempts;
 
     private @Nullable TransferRequest request;
     private @Nullable NodeId target;
@@ -75,6 +87,7 @@ final class TransferCoordinator {
         this.leaderRole = leaderRole;
         this.successors = new SuccessorPolicy(state, leaderRole);
         this.delayNanos = delayNanos;
+        this.linkAttempts = new RecentAttempts(LINK_WINDOW_TIMEOUTS * state.timeoutNanos);
     }
 
     // ---- requested transfers
@@ -130,21 +143,22 @@ final class TransferCoordinator {
         if (target == null && request == null && !state.isVoter()) {
             request = request(null, state.timeoutNanos); // [M3] it was removed
         }
+        List<PeerLiveness.Voter> live = state.liveVoters();
+        track(betterConnectedSince, successors.betterConnected(live));
         if (!leaderRole.hasWriteQuorum()) {
             belowQuorumSince = belowQuorumSince == null ? Long.valueOf(state.now()) : belowQuorumSince;
         } else {
             belowQuorumSince = null;
-            if (target == null && request == null && hasHighestId() && !state.isFull()) {
-                readySince.clear();
+            if (target == null && request == null && hasHighestId() && !state.isFull() && betterConnectedSince.isEmpty()) {
+                restartDelays();
                 return; // fast path, taken on every heartbeat
             }
         }
-        List<PeerLiveness.Voter> live = state.liveVoters();
         updateReadiness(live);
         if (target != null) {
             check(live);
         } else if (request == null) {
-            begin(automaticTarget(live));
+            beginAutomatically(live);
         }
         if (target == null && request != null) {
             serve(request, live);
@@ -159,8 +173,14 @@ final class TransferCoordinator {
         }
         request = null;
         target = null;
-        readySince.clear();
+        restartDelays();
         belowQuorumSince = null;
+    }
+
+    private void restartDelays() {
+        readySince.clear();
+        handbackReadySince.clear();
+        betterConnectedSince.clear();
     }
 
     private boolean hasHighestId() {
@@ -178,8 +198,48 @@ final class TransferCoordinator {
                         && successors.obstacle(voter, live).isEmpty())
                 .map(PeerLiveness.Voter::node)
                 .collect(Collectors.toSet());
-        readySince.keySet().retainAll(ready);
-        ready.forEach(node -> readySince.putIfAbsent(node, state.now()));
+        track(readySince, ready);
+        track(handbackReadySince, live.stream()
+                .filter(voter -> ready.contains(voter.node()) && SuccessorPolicy.reachesAll(voter, live))
+                .map(PeerLiveness.Voter::node)
+                .collect(Collectors.toSet()));
+    }
+
+    private void track(Map<NodeId, Long> since, Set<NodeId> current) {
+        since.keySet().retainAll(current);
+        current.forEach(node -> since.putIfAbsent(node, state.now()));
+    }
+
+    private void beginAutomatically(List<PeerLiveness.Voter> live) {
+        NodeId next = automaticTarget(live);
+        if (next != null) {
+            attempts.add(state.now());
+            begin(next);
+            return;
+        }
+        NodeId connected = betterConnectedTarget(live);
+        if (connected != null) {
+            LOG.warn(
+                    "node={} state=link_broken unreachable={}: {} reaches more voters and takes over; check the network between these nodes",
+                    state.self.node(),
+                    successors.stranded(live).stream().map(Member::node).toList(),
+                    connected);
+            linkAttempts.add(state.now());
+            begin(connected);
+        }
+    }
+
+    /** [E6] Picks the voter that would serve the most stranded voters. One that stands aside is the last choice. */
+    private @Nullable NodeId betterConnectedTarget(List<PeerLiveness.Voter> live) {
+        long delay = linkAttempts.delayNanos(LINK_TIMEOUTS * state.timeoutNanos, MAX_URGENT_DOUBLINGS, state.now());
+        return live.stream()
+                .filter(voter -> readySince.containsKey(voter.node()) && !voter.heartbeat().reportsImpairedDisk())
+                .filter(voter -> state.isPast(betterConnectedSince.getOrDefault(voter.node(), state.now()) + delay))
+                .max(Comparator.comparing((PeerLiveness.Voter voter) -> !voter.heartbeat().full())
+                        .thenComparingLong(voter -> successors.strandedReachedBy(voter, live))
+                        .thenComparing(PeerLiveness.Voter::node))
+                .map(PeerLiveness.Voter::node)
+                .orElse(null);
     }
 
     /**
@@ -201,17 +261,17 @@ final class TransferCoordinator {
                             .thenComparing(PeerLiveness.Voter::node))
                     .map(PeerLiveness.Voter::node)
                     .orElse(null);
-            if (isReadyFor(writable, state.timeoutNanos, MAX_URGENT_DOUBLINGS)) {
+            if (isReadyFor(readySince, writable, state.timeoutNanos, MAX_URGENT_DOUBLINGS)) {
                 return writable;
             }
         }
         NodeId highest = ready.stream()
-                .filter(voter -> !voter.heartbeat().full() && SuccessorPolicy.reachesAll(voter, live))
+                .filter(voter -> !voter.heartbeat().full() && handbackReadySince.containsKey(voter.node()))
                 .map(PeerLiveness.Voter::node)
                 .filter(node -> node.compareTo(state.self.node()) > 0)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
-        return isReadyFor(highest, delayNanos, MAX_DOUBLINGS) && !SuccessorPolicy.anyStandsAside(live) ? highest : null;
+        return isReadyFor(handbackReadySince, highest, delayNanos, MAX_DOUBLINGS) && !SuccessorPolicy.anyStandsAside(live) ? highest : null;
     }
 
     /**
@@ -224,16 +284,11 @@ final class TransferCoordinator {
     }
 
     /** The required time doubles with each recent attempt. */
-    private boolean isReadyFor(@Nullable NodeId node, long baseNanos, int maxDoublings) {
-        Long since = node == null ? null : readySince.get(node);
+    private boolean isReadyFor(Map<NodeId, Long> starts, @Nullable NodeId node, long baseNanos, int maxDoublings) {
+        Long since = node == null ? null : starts.get(node);
         return since != null
                 && baseNanos != ElectionOptions.NEVER
-                && state.isPast(since + doubled(baseNanos, maxDoublings));
-    }
-
-    private long doubled(long baseNanos, int maxDoublings) {
-        attempts.removeIf(at -> state.isPast(at + ATTEMPT_WINDOW_NANOS));
-        return baseNanos << Math.min(attempts.size(), maxDoublings);
+                && state.isPast(since + attempts.delayNanos(baseNanos, maxDoublings, state.now()));
     }
 
     /** Tries the next voter, or waits for one that may be ready soon. */
@@ -249,20 +304,14 @@ final class TransferCoordinator {
 
     // ---- attempts
 
-    private void begin(@Nullable NodeId next) {
-        if (next == null) {
-            return;
-        }
+    private void begin(NodeId next) {
         LOG.info("node={} transfers leadership epoch={} to={}", state.self.node(), state.ballot.epoch(), next);
         target = next;
         sent = false;
         attempt++;
         startNanos = state.now();
         startEpoch = state.ballot.epoch();
-        if (request == null) {
-            attempts.add(state.now());
-        }
-        readySince.clear();
+        restartDelays();
         state.emit(new ElectionEffect.StopAdmitting(next));
     }
 

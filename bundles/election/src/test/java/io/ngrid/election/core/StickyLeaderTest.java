@@ -4,6 +4,7 @@ import static io.ngrid.election.core.TestCluster.HEARTBEAT;
 import static io.ngrid.election.core.TestCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.election.Vote;
 import org.junit.jupiter.api.Test;
 
@@ -39,13 +40,14 @@ class StickyLeaderTest {
         assertThat(cluster.awaitLeader()).isEqualTo(4);
 
         cluster.sever(5).from(4);
+        cluster.sever(1).from(2, 3); // no voter reaches everyone, so the leader does not transfer [E6]
         cluster.start(5);
         cluster.run(20 * TIMEOUT);
 
         assertThat(cluster.settledLeader()).isEqualTo(4);
         assertThat(cluster.highestEpoch()).isEqualTo(3);
         assertThat(cluster.node(5).view().reason())
-                .isEqualTo("an election is due: 4 of 5 voters are reachable, which is a quorum; missing: node-4");
+                .isEqualTo("node-1 follows the leader node-4, which is unreachable from node-5; check the link between node-5 and node-4");
     }
 
     @Test
@@ -72,6 +74,8 @@ class StickyLeaderTest {
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
 
+        // Otherwise the leader would transfer to node-2, which reaches both [E6].
+        cluster.node(2).handle(new ElectionEvent.DiskChanged(true, false), cluster.now());
         cluster.sever(1).from(3);
         cluster.run(3 * TIMEOUT);
         assertThat(cluster.node(1).view().leader()).isNull();
