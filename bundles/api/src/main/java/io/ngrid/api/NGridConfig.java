@@ -539,7 +539,7 @@ public record NGridConfig(
         /**
          * Sets how far a connected node may lag behind the leader before writes wait for it.
          *
-         * @param value the limit in log bytes, 64 KiB to 1 TiB
+         * @param value the limit in log bytes, 64 KiB to 1 TiB; the maximum, {@code 1L << 40}, means unlimited
          */
         public Builder replicationLagMax(long value) {
             replicationLagMax = value;

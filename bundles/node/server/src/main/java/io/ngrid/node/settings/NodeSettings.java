@@ -31,6 +31,9 @@ public final class NodeSettings {
     /** The key of the data directory, whose default depends on the container. */
     public static final String DATA_DIRECTORY = "data.directory";
 
+    /** The value of {@code replication.lag.max = unlimited}. It is the largest that {@link NGridConfig} accepts. */
+    public static final long UNLIMITED_LAG = 1L << 40;
+
     private static final NGridConfig DEFAULTS = NGridConfig.builder().build();
     private static final Map<String, NodeOption<?>> OPTIONS = new TreeMap<>();
 
@@ -44,6 +47,7 @@ public final class NodeSettings {
             "0 to 3650d, as " + Value.DURATION.allowed(),
             Value.duration("0", "3650d").reader());
     private static final Value<Long> BYTES = Value.size(65_536, 1L << 40);
+    private static final Value<Long> LAG = Value.wordOr("unlimited", UNLIMITED_LAG, BYTES);
     private static final Value<Long> RATE = Value.wordOr("unlimited", 0L, Value.rate(65_536));
     private static final Value<List<PeerAddress>> PEERS = Value.list(
                     "host:port or id@host:port, separated by commas", ",;\\s")
@@ -207,11 +211,13 @@ public final class NodeSettings {
                                     + " 65,536 pending calls or 64 MiB, so an overload can make them time out. With"
                                     + " `adaptive`, they also block once the pending calls need most of"
                                     + " `operation.timeout` to complete."),
-                    ConfigKey.of("replication.lag.max", BYTES, Builder::replicationLagMax)
+                    ConfigKey.of("replication.lag.max", LAG, Builder::replicationLagMax)
                             .byDefault(DEFAULTS.replicationLagMax())
-                            .within("64K to 1T")
+                            .within("64K to 1T, or `unlimited`")
                             .described("Follower lag, in log bytes, at which writes are throttled. Stalled or"
-                                    + " disconnected followers are ignored."),
+                                    + " disconnected followers are ignored. With `unlimited`, which equals `1T`, writes"
+ + " [do not wait for a slow voter](../operate/two-servers.md#a-slow-link) that the quorum"
+ + " does not need. Use the same value on all nodes."),
                     ConfigKey.of("snapshot.rate", RATE, Builder::snapshotRate)
                             .byDefault(DEFAULTS.snapshotRate())
                             .within("at least 64K, or `unlimited`")
@@ -241,6 +247,16 @@ public final class NodeSettings {
                                     + " rolled back. The leader's value applies.")));
 
     private NodeSettings() {}
+
+    /** Returns whether a voter may lag without throttling writes [R7]. */
+    public static boolean isLagUnlimited(NGridConfig config) {
+        return config.replicationLagMax() == UNLIMITED_LAG;
+    }
+
+    /** Returns the limit on the leader's unflushed entries. They occupy memory, so there is one even if voters may lag freely [R7]. */
+    public static long maxUnflushedBytes(NGridConfig config) {
+        return (isLagUnlimited(config) ? DEFAULTS : config).replicationLagMax();
+    }
 
     /** Returns the keys of all sections. */
     public static Stream<ConfigKey<Builder>> keys() {

@@ -42,6 +42,14 @@ class NodeConfigParserTest {
     }
 
     @Test
+    void unlimitedLagKeepsTheLimitOnUnflushedEntries() {
+        NGridConfig.Builder config = NGridConfig.builder();
+
+        assertThat(NodeSettings.maxUnflushedBytes(config.replicationLagMax(1 << 30).build())).isEqualTo(1 << 30);
+        assertThat(NodeSettings.maxUnflushedBytes(config.replicationLagMax(NodeSettings.UNLIMITED_LAG).build())).isEqualTo(64 << 20);
+    }
+
+    @Test
     void readsEveryKey() {
         NGridConfig config = parse(
                 "cluster", "prod",
@@ -134,7 +142,7 @@ class NodeConfigParserTest {
                 "durability | sometimes | fsync, os",
                 "heartbeat | 100 | a whole number with the unit ms, s, m, h or d",
                 "operation.timeout | 10 sek | a whole number with the unit",
-                "replication.lag.max | 63k | a whole number of bytes from 65536 to 1099511627776",
+                "replication.lag.max | 63k | unlimited, or a whole number of bytes from 65536 to 1099511627776",
                 "maps.memory.max | unlimited | a whole number of bytes from 65536 to 1099511627776",
                 "snapshot.rate | 64Mio | unlimited, or a whole number of bytes per second from 65536",
                 "snapshot.rate | -1 | unlimited, or a whole number of bytes per second from 65536",

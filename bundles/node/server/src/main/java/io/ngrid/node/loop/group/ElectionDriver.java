@@ -67,8 +67,8 @@ final class ElectionDriver {
         if (reportedLog == null
                 || !log.last().equals(reportedLog.last())
                 || state.commitIndex != reportedLog.commitIndex()
-                || state.releaseIndex != reportedLog.releaseIndex()) {
-            reportedLog = new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.releaseIndex);
+                || state.compactableIndex() != reportedLog.releaseIndex()) {
+            reportedLog = new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.compactableIndex());
             execute(core.handle(reportedLog, state.now));
         }
         if (!context.agreement().advertised().equals(reportedHash)) {

@@ -15,6 +15,9 @@ final class GroupState {
     /** The index up to which the voters no longer need this node's log. */
     long releaseIndex;
 
+    /** The index up to which the log exceeds what may be retained for them; 0 if there is no cap [C1]. */
+    long cappedIndex;
+
     @Nullable
     NodeId leader;
 
@@ -29,6 +32,11 @@ final class GroupState {
         this.commitIndex = commitIndex;
         this.epoch = epoch;
         this.now = now;
+    }
+
+    /** The index up to which the log may be compacted, once a checkpoint covers it. */
+    long compactableIndex() {
+        return Math.max(releaseIndex, cappedIndex);
     }
 
     /** On the leader, any message from a node shows that its sessions are alive. */

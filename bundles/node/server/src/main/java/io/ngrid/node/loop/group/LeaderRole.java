@@ -7,6 +7,7 @@ import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.LeaderSessions;
 import io.ngrid.node.loop.leader.RequestLimiter;
 import io.ngrid.node.loop.snapshot.SnapshotSender;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.Member;
@@ -114,7 +115,7 @@ final class LeaderRole implements LeaderRequests.Log {
     @Override
     public long room() {
         long localLag = context.store().log().stagedBytes(); // the leader's disk counts like any other [R7]
-        return Math.min(replication.core.room(), Math.max(0, context.config().replicationLagMax() - localLag));
+        return Math.min(replication.core.room(), Math.max(0, NodeSettings.maxUnflushedBytes(context.config()) - localLag));
     }
 
     @Override

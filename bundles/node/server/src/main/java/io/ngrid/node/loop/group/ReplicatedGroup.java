@@ -13,9 +13,11 @@ import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.NotLeaderResponder;
+import io.ngrid.node.loop.snapshot.RetentionCap;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
@@ -59,6 +61,7 @@ public final class ReplicatedGroup {
     private final ApplyScheduler applier;
     private final ElementReader reader;
     private final SnapshotReceiver snapshots;
+    private final @Nullable RetentionCap retention;
     private final FsyncMonitor fsyncs;
     private final StorageMonitor storage;
     private final MemoryBudget memory;
@@ -109,6 +112,7 @@ public final class ReplicatedGroup {
         checkpointer.bind(applier.applier(), lanes);
         reader = new ElementReader(store.bodies(), lanes.reader(), lanes.apply(), lanes.loop());
         snapshots = new SnapshotReceiver(store.checkpoints(), lanes, new SnapshotHost());
+        retention = NodeSettings.isLagUnlimited(config) ? new RetentionCap(store, now) : null;
         fsyncs = new FsyncMonitor(self.node(), timeoutNanos);
         storage = new StorageMonitor(space, fsyncs, reader, checkpointer);
         memory = new MemoryBudget(self.node(), memoryOptions, initial, now);
@@ -273,6 +277,9 @@ public final class ReplicatedGroup {
         if (!closed && !state.degraded) {
             applier.schedule(); // a checkpoint may evict bodies long before it ends [C2]
         }
+        if (retention != null && !closed && !state.degraded) {
+            state.cappedIndex = retention.update(room.availableBytes(), state.now);
+        }
         checkpointer.tick(
                 state(), releaseIndex(), full.isPresent() || room.exceedsShare(room.largestBytes(), 0), state.now);
         long next = Math.min(election.core.nextTickNanos(), replication.nextTickNanos());
@@ -330,7 +337,7 @@ public final class ReplicatedGroup {
 
     /** A full disk does not wait for the clock, which is synchronized only after a leader could commit. */
     private long releaseIndex() {
-        return time.needsEpochStart() && storage.full().isEmpty() ? 0 : state.releaseIndex;
+        return time.needsEpochStart() && storage.full().isEmpty() ? 0 : state.compactableIndex();
     }
 
     private void compact(long checkpointIndex) {

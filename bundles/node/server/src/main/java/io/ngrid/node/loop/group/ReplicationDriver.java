@@ -2,6 +2,7 @@ package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -63,7 +64,7 @@ final class ReplicationDriver {
     /** The voters that lag so much that writes wait for them [R7]. */
     List<NodeId> laggingVoters() {
         List<NodeId> lagging = new ArrayList<>();
-        if (state.role != null && log.stagedBytes() >= context.config().replicationLagMax()) {
+        if (state.role != null && log.stagedBytes() >= NodeSettings.maxUnflushedBytes(context.config())) {
             lagging.add(context.self().node());
         }
         progress().stream()
