@@ -25,6 +25,8 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.SingletonRegistration;
 import io.ngrid.metrics.Scrape;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
@@ -44,6 +46,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -203,6 +206,58 @@ class LiveConditionsTest {
 
         lagging.disk.releaseForces();
         leader.awaitEndOf("node-lagging");
+    }
+
+    @Test
+    @Observes(findings = "link-broken")
+    void brokenLink() throws IOException {
+        startThree(config -> config.electionTimeout(Timeouts.SHORT_ELECTION));
+        WatchedNode first = started.get(0);
+        WatchedNode second = started.get(1);
+
+        first.dropped = (sender, message) -> sender.equals("node-3");
+        second.awaitFinding("link-broken", "node-1");
+        eventually().until(() -> second.node.state() == NodeState.LEADER && first.node.canServe());
+
+        first.dropped = (sender, message) -> false;
+        second.awaitEndOf("link-broken");
+    }
+
+    @Test
+    @Observes(findings = "writes-throttled")
+    void throttlingVoter() throws IOException {
+        WatchedNode leader = startThree(config -> config.replicationLagMax(MIB));
+        DistributedQueue<byte[]> queue = leader.node.queue("q", Codecs.bytes());
+        queue.add(new byte[1]);
+        // Writes do not wait for a voter whose position is unknown.
+        eventually().until(() -> leader.view.status().peers().stream().allMatch(peer -> peer.matchIndex() > 0));
+
+        leader.dropped = (sender, message) -> sender.equals("node-1") && message instanceof ReplicationAck;
+        queue.add(new byte[2 * (int) MIB]);
+
+        started.get(1).awaitFinding("writes-throttled", "node-1");
+    }
+
+    @Test
+    @Observes(findings = "voter-behind")
+    void voterThatWritesDoNotWaitFor() throws IOException {
+        WatchedNode leader = startThree(config -> config.replicationLagMax(1L << 40));
+
+        started.get(0).dropped = (sender, message) -> message instanceof ReplicationRequest;
+        leader.node.queue("q", Codecs.string()).add("x");
+
+        started.get(1).awaitFinding("voter-behind", "node-1");
+        assertThat(leader.view.status().reason()).isEqualTo("node-1 is far behind: no other voter may fail");
+    }
+
+    /** Returns node-3, once it leads and all nodes serve. */
+    private WatchedNode startThree(UnaryOperator<NGridConfig.Builder> settings) throws IOException {
+        for (int number = 1; number <= 3; number++) {
+            start(settings.apply(config(number, 3)));
+        }
+        WatchedNode leader = started.get(2);
+        eventually().until(() -> leader.node.state() == NodeState.LEADER && started.stream().allMatch(each -> each.node.canServe()));
+        return leader;
     }
 
     @Test

@@ -9,9 +9,12 @@ import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.message.Message;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
@@ -25,6 +28,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 
@@ -38,6 +43,9 @@ final class WatchedNode implements AutoCloseable {
     final ManagementService management;
     volatile long freeBytes = DISK_BYTES;
 
+    /** The messages that the node does not receive, by the ID of their sender. */
+    volatile BiPredicate<String, Message> dropped = (sender, message) -> false;
+
     WatchedNode(NGridConfig config, MemoryDisk disk) throws IOException {
         this.disk = disk;
         Files.createDirectories(config.dataDirectory()); // for the file of events
@@ -45,7 +53,7 @@ final class WatchedNode implements AutoCloseable {
                 overriding(Disk.class, disk, Map.of("usableBytes", () -> freeBytes, "totalBytes", () -> DISK_BYTES));
         node = NGridNodes.start(
                 config,
-                new NettyTransportFactory(),
+                (options, listener) -> new NettyTransportFactory().create(options, filtered(listener)),
                 new CoreElectionFactory(),
                 new CoreReplicationFactory(),
                 overriding(StorageFactory.class, new NqueueStorageFactory(), Map.of("disk", () -> sized)));
@@ -54,8 +62,18 @@ final class WatchedNode implements AutoCloseable {
     }
 
     private static <T> T overriding(Class<T> type, T target, Map<String, Supplier<Object>> results) {
+        return intercepting(type, target, (method, args) -> results.get(method));
+    }
+
+    private TransportListener filtered(TransportListener listener) {
+        return intercepting(TransportListener.class, listener, (method, args) ->
+                method.equals("received") && dropped.test(((Member) args[0]).node().value(), (Message) args[1]) ? () -> null : null);
+    }
+
+    /** Calls the target unless the function returns a replacement for the call. */
+    private static <T> T intercepting(Class<T> type, T target, BiFunction<String, Object[], Supplier<Object>> replacements) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
-            Supplier<Object> result = results.get(method.getName());
+            Supplier<Object> result = replacements.apply(method.getName(), args);
             try {
                 return result == null ? method.invoke(target, args) : result.get();
             } catch (InvocationTargetException e) {

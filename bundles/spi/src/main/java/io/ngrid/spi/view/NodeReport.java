@@ -20,6 +20,7 @@ import java.util.Map;
  * @param policies a digest of the policies of its AMQP server; empty if it has no server, or does not report one
  * @param upgradeMillis the rest of {@code upgrade.settle}, after which the node raises the feature level if it leads and reaches all voters
  *     [U1]; or {@link #NO_UPGRADE}
+ * @param impairments the effects of broken or slow links that the node observes
  */
 public record NodeReport(
         String node,
@@ -38,12 +39,50 @@ public record NodeReport(
         List<OverdueSingleton> overdueSingletons,
         List<SetupProblem> problems,
         String policies,
-        long upgradeMillis) {
+        long upgradeMillis, Impairments impairments) {
     /** The voters support no higher feature level, or the node does not report it. */
     public static final long NO_UPGRADE = -1;
 
     /** Keeps a report far below the frame limit. A report with this many consumers may omit others. */
     public static final int MAX_CONSUMERS = 10_000;
+
+    /** Creates a report without impairments. */
+    public NodeReport(
+            String node,
+            long ageMillis,
+            NodeState state,
+            String reason,
+            Latency writes,
+            Latency reads,
+            Latency fsyncs,
+            Map<String, Latency> acks,
+            long lagEntries,
+            long diskFreeBytes,
+            long diskTotalBytes,
+            long certificateExpiryMillis,
+            List<ConsumerReport> consumers,
+            List<OverdueSingleton> overdueSingletons,
+            List<SetupProblem> problems,
+            String policies, long upgradeMillis) {
+        this(
+                node,
+                ageMillis,
+                state,
+                reason,
+                writes,
+                reads,
+                fsyncs,
+                acks,
+                lagEntries,
+                diskFreeBytes,
+                diskTotalBytes,
+                certificateExpiryMillis,
+                consumers,
+                overdueSingletons,
+                problems,
+                policies,
+                upgradeMillis, Impairments.NONE);
+    }
 
     /** Creates a report without a time to the upgrade. */
     public NodeReport(
@@ -205,6 +244,6 @@ public record NodeReport(
                 overdueSingletons,
                 problems,
                 policies,
-                upgradeMillis);
+                upgradeMillis, impairments);
     }
 }

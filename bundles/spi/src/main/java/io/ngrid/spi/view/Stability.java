@@ -8,8 +8,14 @@ import java.util.Map;
  * @param unplannedElections how often its epoch has risen other than by a transfer of leadership, with or without a new leader
  * @param stalledMillis by node ID, including its own, the total length of the gaps in which a connected node missed heartbeats
  * @param replaying whether its state may be older than one that it has shown before, as after a restart from a checkpoint
+ * @param impairments the current effects of broken or slow links
  */
-public record Stability(long unplannedElections, Map<String, Long> stalledMillis, boolean replaying) {
+public record Stability(long unplannedElections, Map<String, Long> stalledMillis, boolean replaying, Impairments impairments) {
     /** No disruptions. */
     public static final Stability UNDISTURBED = new Stability(0, Map.of(), false);
+
+    /** Creates a value without impairments. */
+    public Stability(long unplannedElections, Map<String, Long> stalledMillis, boolean replaying) {
+        this(unplannedElections, stalledMillis, replaying, Impairments.NONE);
+    }
 }

@@ -7,6 +7,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Holder;
+import io.ngrid.spi.view.Impairments;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -145,6 +146,7 @@ final class NoticeCodec {
         // Releases before 1.5 neither write nor read the remaining fields.
         boolean details = !report.policies().isEmpty()
                 || report.upgradeMillis() != NodeReport.NO_UPGRADE
+                || !report.impairments().equals(Impairments.NONE)
                 || !report.problems().isEmpty()
                 || report.consumers().stream().anyMatch(consumer -> consumer.held() > 0);
         boolean remote = details || report.consumers().stream().anyMatch(consumer -> consumer.remote() > 0);
@@ -176,13 +178,33 @@ final class NoticeCodec {
             out.string(problem.name());
             out.string(problem.detail());
         }
-        boolean upgrades = report.upgradeMillis() != NodeReport.NO_UPGRADE;
+        boolean impaired = !report.impairments().equals(Impairments.NONE);
+        boolean upgrades = impaired || report.upgradeMillis() != NodeReport.NO_UPGRADE;
         if (upgrades || !report.policies().isEmpty()) { // release 1.5.0 ignores it
             out.string(report.policies());
         }
         if (upgrades) { // release 1.6.0 ignores it
             out.varint(report.upgradeMillis());
         }
+        if (impaired) { // release 1.9.0 ignores it
+            write(out, report.impairments());
+        }
+    }
+
+    private static void write(ByteWriter out, Impairments impairments) {
+        for (List<String> nodes : List.of(impairments.brokenLinks(), impairments.throttlingVoters(), impairments.votersBehind())) {
+            out.varint(nodes.size());
+            nodes.forEach(out::string);
+        }
+        out.varint(impairments.renewalDelayMillis());
+    }
+
+    private static Impairments impairments(ByteReader in) {
+        return new Impairments(nodes(in), nodes(in), nodes(in), in.varint());
+    }
+
+    private static List<String> nodes(ByteReader in) {
+        return in.list(in.varint(), ByteReader::string);
     }
 
     private static Notice.Report report(ByteReader in) {
@@ -223,7 +245,7 @@ final class NoticeCodec {
                         overdue,
                         details ? problems(in) : List.of(),
                         in.remaining() == 0 ? "" : in.string(),
-                        in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint()),
+                        in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint(), in.remaining() == 0 ? Impairments.NONE : impairments(in)),
                 digest);
     }
 

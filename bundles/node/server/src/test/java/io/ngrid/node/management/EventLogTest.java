@@ -8,6 +8,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Impairments;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -94,6 +95,16 @@ class EventLogTest {
                     .startsWith(NoticeCodec.encode(report(List.of(local, uncounted), overdue)));
             assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
         }
+    }
+
+    @Test
+    void impairmentsAreAppendedToAReport() {
+        Latency none = Latency.NONE;
+        Impairments impairments = new Impairments(List.of("a", "b"), List.of("c"), List.of("d"), 5_000);
+        Notice with = new Notice.Report(new NodeReport("n", 0, NodeState.LEADER, "", none, none, none, Map.of(), 0, 0, 0, 0, List.of(), List.of(), List.of(), "", NodeReport.NO_UPGRADE, impairments), 1);
+
+        assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
+        assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
     }
 
     private static Notice report(List<OverdueSingleton> overdue) {

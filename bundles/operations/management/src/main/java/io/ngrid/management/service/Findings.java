@@ -34,10 +34,10 @@ final class Findings {
      */
     private static final List<String> URGENT = List.of("""
             forming no-leader writes-refused node-degraded node-refused disk-full shortage subscription-full
-            node-unreachable node-not-serving membership elections gateway realm-unavailable
+            link-broken node-unreachable node-not-serving voter-behind membership elections gateway realm-unavailable
             disk-low node-memory queue-memory queue-disk maps-memory queue-full
             codec-missing component-failed listener-refused listener-failing handler-hung key-blocked not-selected retrying stalled singleton-overdue schedule-blocked schedule-overdue no-consumer messages-missed
-            node-lagging disk-slow node-slow certificate""".split("\\s"));
+            leases-endangered writes-throttled node-lagging disk-slow node-slow certificate""".split("\\s"));
 
     /** There can be many of these, and they can wait. */
     private static final List<String> LAST = List.of("paused", "dead-letters");
@@ -84,6 +84,7 @@ final class Findings {
         nodes.forEach(node -> new NodeFindings(node, nodes, disruptions.stalledFraction(node.node()), found)
                 .check(status, nowMillis));
         Collection<NodeReport> current = new TreeMap<>(Summaries.currentReports(status, reports)).values();
+        found.addAll(ImpairmentFindings.of(current));
         found.addAll(SetupFindings.of(current, nodes.size()));
         found.addAll(ConventionFindings.of(status, current, consumers));
         for (NodeReport report : current) {
@@ -134,10 +135,8 @@ final class Findings {
                         cluster(
                                 Severity.CRITICAL,
                                 "no-leader",
-                                "There is no leader, so calls wait and then fail" + reason,
-                                quorums.isEnough()
-                                        ? "An election normally takes seconds. If this persists, check the network and the logs of all nodes."
-                                        : "Start or reconnect the missing nodes. Only if their disks are lost, see ngrid:force-recover."));
+                                (brokenLinks(status).isEmpty() ? "There is" : "This node has") + " no leader, so calls wait and then fail" + reason,
+                                noLeaderAdvice(status)));
             case LEADER, FOLLOWER -> {
                 if (!quorums.writesAllowed()) {
                     found.add(cluster(
@@ -156,6 +155,19 @@ final class Findings {
             found.add(cluster(Severity.WARNING, "membership", "The membership needs a decision.", quorums.warning()));
         }
         MapsMemoryFinding.of(status).ifPresent(found::add);
+    }
+
+    private static List<String> brokenLinks(NodeStatus status) {
+        return status.activity().stability().impairments().brokenLinks();
+    }
+
+    private static String noLeaderAdvice(NodeStatus status) {
+        if (!brokenLinks(status).isEmpty()) {
+            return "Repair the network between " + status.node() + " and " + String.join(", ", brokenLinks(status)) + ".";
+        }
+        return status.quorums().isEnough()
+                ? "An election normally takes seconds. If this persists, check the network and the logs of all nodes."
+                : "Start or reconnect the missing nodes. Only if their disks are lost, see ngrid:force-recover.";
     }
 
     /** Returns the subscriptions that it has reported as full. */

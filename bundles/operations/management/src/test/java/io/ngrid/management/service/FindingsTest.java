@@ -12,6 +12,7 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Impairments;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
@@ -415,6 +416,37 @@ class FindingsTest {
         stability = new Stability(5, Map.of(), false);
         assertThat(codesAfter(120_000)).containsExactly("elections");
         assertThat(codesAfter(300_001)).isEmpty();
+    }
+
+    @Test
+    void linkThatBothEndsReportIsOneFinding() {
+        reportImpairments("node-2", new Impairments(List.of("node-10"), List.of(), List.of(), 0));
+        reportImpairments("node-10", new Impairments(List.of("node-2"), List.of(), List.of(), 0));
+
+        assertThat(findings()).extracting(Finding::summary).containsExactly("The link between node-2 and node-10 is broken, although both nodes are running.");
+    }
+
+    @Test
+    void strandedNodeIsNotAdvisedToAwaitAnElection() {
+        state = NodeState.ELECTING;
+        stability = new Stability(0, Map.of(), false, new Impairments(List.of("node-10"), List.of(), List.of(), 0));
+
+        assertThat(findings()).extracting(Finding::code, Finding::advice).containsExactly(tuple("no-leader", "Repair the network between node-1 and node-10."));
+    }
+
+    @Test
+    void namesTheLeasesThatARenewalDelayEndangers() {
+        reportImpairments("node-2", new Impairments(List.of(), List.of(), List.of(), 2_399));
+        assertThat(findings()).isEmpty();
+
+        reportImpairments("node-2", new Impairments(List.of(), List.of(), List.of(), 3_000));
+        assertThat(findings()).extracting(Finding::summary).containsExactly("node-2 needs up to 3 seconds to renew a lease, which can end leases of up to 5 seconds,"
+            + " and endangers these: AMQP client IDs (8 s), AMQP deliveries (10 s).");
+    }
+
+    private void reportImpairments(String node, Impairments impairments) {
+        Latency none = Latency.NONE;
+        reports.put(node, new NodeReport(node, 0, NodeState.FOLLOWER, "", none, none, none, Map.of(), 0, -1, -1, 0, List.of(), List.of(), List.of(), "", NodeReport.NO_UPGRADE, impairments));
     }
 
     private List<String> codesAfter(long millis) {

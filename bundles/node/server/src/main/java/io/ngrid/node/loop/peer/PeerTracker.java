@@ -59,13 +59,20 @@ public final class PeerTracker {
     /** The disk health of each connected peer whose last heartbeat is more recent than the timeout. */
     public Map<Member, DiskHealth> disks(long now, long timeoutNanos) {
         Map<Member, DiskHealth> disks = new HashMap<>();
+        recentHeartbeats(now, timeoutNanos).forEach((node, heartbeat) -> disks.put(members.get(node), disk(heartbeat)));
+        return disks;
+    }
+
+    /** The last heartbeat of each connected peer, if it is more recent than the timeout. */
+    public Map<NodeId, Heartbeat> recentHeartbeats(long now, long timeoutNanos) {
+        Map<NodeId, Heartbeat> recent = new HashMap<>();
         heartbeatNanos.forEach((node, receivedNanos) -> {
             Heartbeat heartbeat = lastHeartbeats.get(node);
             if (heartbeat != null && now - receivedNanos < timeoutNanos) {
-                disks.put(members.get(node), disk(heartbeat));
+                recent.put(node, heartbeat);
             }
         });
-        return disks;
+        return recent;
     }
 
     public Collection<Heartbeat> lastHeartbeats() {

@@ -5,6 +5,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.VoterSet;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Impairments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,14 @@ import java.util.stream.Collectors;
  *
  * @param disks the disk of each node that is reachable, including this node; {@link DiskHealth#DAMAGED} if it is degraded
  */
-record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) {
+record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks, Impairments impairments) {
     private enum Condition {
         UNREACHABLE(" is unreachable", " are unreachable"),
+        BROKEN_LINK(" is unreachable because its link to this node is broken", " are unreachable because their links to this node are broken"),
         NEW_DISK(" is a learner with a new disk", " are learners with new disks"),
         DEGRADED(" is degraded", " are degraded"),
         IMPAIRED_DISK(" has a full or slow disk", " have full or slow disks"),
+        BEHIND(" is far behind", " are far behind"),
         HEALTHY("", "");
 
         final String singular;
@@ -43,7 +46,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
         return configuration.voterSets().stream().allMatch(voters -> available(voters) >= needed(voters));
     }
 
-    /** A voter with a full or slow disk may be unable to acknowledge, so it adds no fault tolerance. */
+    /** A voter that is far behind, or has a full or slow disk, may be unable to acknowledge, so it adds no fault tolerance. */
     int faultTolerance() {
         int margin = Integer.MAX_VALUE;
         for (VoterSet voters : configuration.voterSets()) {
@@ -88,7 +91,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     }
 
     private int available(VoterSet voters) {
-        return count(voters, Set.of(Condition.HEALTHY, Condition.IMPAIRED_DISK));
+        return count(voters, Set.of(Condition.HEALTHY, Condition.IMPAIRED_DISK, Condition.BEHIND));
     }
 
     private static int needed(VoterSet voters) {
@@ -103,6 +106,10 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
 
     private Condition condition(Member voter) {
         DiskHealth disk = disks.get(voter);
+        String node = voter.node().value();
+        if (disk == null && impairments.brokenLinks().contains(node)) {
+            return Condition.BROKEN_LINK;
+        }
         if (disk == null) {
             return disks.keySet().stream()
                             .anyMatch(other -> other.node().equals(voter.node()) && !configuration.isVoter(other))
@@ -112,7 +119,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
         return switch (disk) {
             case DAMAGED -> Condition.DEGRADED;
             case FULL, SLOW, FULL_OR_SLOW -> Condition.IMPAIRED_DISK;
-            case FINE, UNKNOWN -> Condition.HEALTHY;
+            case FINE, UNKNOWN -> impairments.votersBehind().contains(node) ? Condition.BEHIND : Condition.HEALTHY;
         };
     }
 }

@@ -27,6 +27,7 @@ import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Impairments;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.QueueResources;
@@ -60,6 +61,7 @@ public final class StatusBuilder {
     private final ElectionCounts elections = new ElectionCounts();
     private final ReplayTracker replay = new ReplayTracker();
     private final StallMeter stalls;
+    private final ImpairmentTracker impairmentTracker;
     private final long startedNanos;
     private long builtNanos;
     private long minIntervalNanos;
@@ -78,6 +80,7 @@ public final class StatusBuilder {
         this.quorumMonitor =
                 new QuorumMonitor(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
         this.stalls = new StallMeter(config.heartbeat().toNanos());
+        this.impairmentTracker = new ImpairmentTracker(config, peers);
         this.startedNanos = nowNanos;
         this.builtNanos = nowNanos;
         this.port = config.port();
@@ -197,11 +200,12 @@ public final class StatusBuilder {
         long leaderLastIndex =
                 leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
         Member self = new Member(config.nodeId(), identity.storage());
-        QuorumHealth health = group == null ? null : health(self, nodeState, group, now);
+        boolean inService = isInService(nodeState);
+        Impairments impairments = group == null || !inService ? Impairments.NONE : impairmentTracker.update(group, 0, now);
+        QuorumHealth health = group == null ? null : health(self, nodeState, group, impairments, now);
         if (group != null) {
             elections.update(group.electionView(), group.configuration().isVoter(self));
         }
-        boolean inService = isInService(nodeState);
         if (health != null && inService) {
             quorumMonitor.update(health, now);
         }
@@ -256,7 +260,7 @@ public final class StatusBuilder {
                         new Stability(
                                 elections.unplanned(),
                                 stalls.stalledMillis(now),
-                                isReplaying(state, group, leaderHeartbeat))),
+                                isReplaying(state, group, leaderHeartbeat), impairments)),
                 state.level(),
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
                 group == null ? List.of() : views.queues(),
@@ -294,7 +298,7 @@ public final class StatusBuilder {
                 Math.max(0, leaderLastIndex - log.flushedIndex()));
     }
 
-    private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, long now) {
+    private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, Impairments impairments, long now) {
         Map<Member, DiskHealth> disks =
                 peers.disks(now, config.electionTimeout().toNanos());
         if (state != NodeState.REFUSED) {
@@ -303,7 +307,7 @@ public final class StatusBuilder {
         if (group.agreement().division().isPresent()) { // every voter is degraded, which heartbeats do not show [R6]
             disks.replaceAll((member, disk) -> DiskHealth.DAMAGED);
         }
-        return new QuorumHealth(group.configuration(), disks);
+        return new QuorumHealth(group.configuration(), disks, impairments);
     }
 
     private static NodeStatus.QuorumView quorums(QuorumHealth health, boolean writesAllowed, String warning) {

@@ -7,6 +7,7 @@ import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Impairments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ class QuorumHealthTest {
     private static QuorumHealth health(Configuration configuration, Integer... reachable) {
         Map<Member, DiskHealth> disks = new HashMap<>(Map.of(LeaderScript.member(1), DiskHealth.FINE));
         List.of(reachable).forEach(number -> disks.put(LeaderScript.member(number), DiskHealth.FINE));
-        return new QuorumHealth(configuration, disks);
+        return new QuorumHealth(configuration, disks, Impairments.NONE);
     }
 
     private static String describe(int voters, int replicationQuorum, Integer... reachable) {
