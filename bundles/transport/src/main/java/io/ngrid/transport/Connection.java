@@ -1,5 +1,6 @@
 package io.ngrid.transport;
 
+import io.ngrid.spi.message.ClientResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -277,7 +278,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
     }
 
-    /** Whether this is a snapshot connection. Available only after the handshake. */
+    @Override
+public void channelReadComplete(ChannelHandlerContext context) {
+if (decoder.pollPartialMessage() && stage == Stage.OPEN && !isBulk()) { mesh.receiving(this); }
+context.fireChannelReadComplete();
+}
+
+/** Whether this is a snapshot connection. Available only after the handshake. */
     private boolean isBulk() {
         return remoteHandshake().bulk();
     }
@@ -412,16 +419,17 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             return false;
         }
         int limit = mesh.options().maxFrameBytes();
+boolean large = ClientResponse.isLarge(message);
         return remoteHandshake().identity().knownLevel() >= FeatureLevel.SHARED_BATCHES
-                ? retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit)))
-                : out.offer(Frames.encode(channel.alloc(), message, limit));
+                ? retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit), large))
+                : out.offer(Frames.encode(channel.alloc(), message, limit), large);
     }
 
     void update(PeerUpdate update) {
         OutboundQueue out = outbound;
         if (out != null) {
             // if the buffer is full, the next update replaces this one
-            out.offer(Frames.encode(channel.alloc(), update));
+            out.offer(Frames.encode(channel.alloc(), update), false);
         }
     }
 

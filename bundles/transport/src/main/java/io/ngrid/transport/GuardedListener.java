@@ -36,7 +36,10 @@ final class GuardedListener implements TransportListener {
     }
 
     @Override
-    public void resolved(PeerAddress address, Member member) {
+    public void receiving(Member from) { guarded(() -> listener.receiving(from)); }
+
+@Override
+public void resolved(PeerAddress address, Member member) {
         guarded(() -> listener.resolved(address, member));
     }
 

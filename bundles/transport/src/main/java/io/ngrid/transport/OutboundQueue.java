@@ -18,13 +18,17 @@ import java.util.concurrent.atomic.AtomicLong;
  * queued frames with a single flush.
  */
 final class OutboundQueue {
-    private final Channel channel;
+    /** @param responseBytes the size of the frame if it is a large response, otherwise 0 */
+private record Queued(ByteBuf frame, int responseBytes) {}
+
+private final Channel channel;
     private final TrafficStats traffic;
     private final int maxBytes;
-    private final Queue<ByteBuf> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<Queued> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean draining = new AtomicBoolean();
     private final AtomicLong queuedBytes = new AtomicLong();
-    private long lastSentNanos = System.nanoTime(); // I/O thread only
+    private final AtomicLong largeResponseBytes = new AtomicLong();
+private long lastSentNanos = System.nanoTime(); // I/O thread only
 
     OutboundQueue(Channel channel, TrafficStats traffic, int maxBytes) {
         this.channel = channel;
@@ -48,7 +52,7 @@ final class OutboundQueue {
      */
     boolean isFullFor(Message message) {
         boolean call = message instanceof ClientRequest || message instanceof ClientResponse;
-        return queuedBytes.get() >= (call ? maxBytes / 2 : maxBytes);
+        return queuedBytes.get() >= (call ? maxBytes / 2 : maxBytes) || (ClientResponse.isLarge(message) && largeResponseBytes.get() >= ClientResponse.MAX_BUFFERED_BYTES);
     }
 
     /**
@@ -57,7 +61,7 @@ final class OutboundQueue {
      * @return false if there is no room. An empty queue accepts a frame of any size, which could otherwise never be
      *     sent
      */
-    boolean offer(ByteBuf frame) {
+    boolean offer(ByteBuf frame, boolean isLargeResponse) {
         int bytes = frame.readableBytes();
         long before = queuedBytes.getAndAdd(bytes);
         if (before > 0 && before + bytes > maxBytes) {
@@ -65,7 +69,9 @@ final class OutboundQueue {
             frame.release();
             return false;
         }
-        queue.add(frame);
+        Queued queued = new Queued(frame, isLargeResponse ? bytes : 0);
+largeResponseBytes.addAndGet(queued.responseBytes);
+queue.add(queued);
         if (draining.compareAndSet(false, true)) {
             try {
                 channel.eventLoop().execute(this::drain);
@@ -87,21 +93,21 @@ final class OutboundQueue {
 
     private void writeQueued() {
         draining.set(false); // before reading the queue, so that a later offer schedules another drain
-        ByteBuf frame = queue.poll();
-        if (frame == null) {
+        Queued next = queue.poll(); if (next == null) {
             return;
         }
         lastSentNanos = System.nanoTime();
-        while (frame != null) {
-            int bytes = frame.readableBytes();
+        while (next != null) { int bytes = next.frame.readableBytes();
+int responseBytes = next.responseBytes;
             // A closed channel fails the write and releases the frame.
-            channel.write(frame).addListener((ChannelFutureListener) future -> written(future, bytes));
-            frame = queue.poll();
+            channel.write(next.frame).addListener((ChannelFutureListener) future -> written(future, bytes, responseBytes));
+next = queue.poll();
         }
         channel.flush();
     }
 
-    private void written(ChannelFuture future, int bytes) {
+    private void written(ChannelFuture future, int bytes, int responseBytes) {
+largeResponseBytes.addAndGet(-responseBytes);
         queuedBytes.addAndGet(-bytes);
         if (future.isSuccess()) {
             traffic.sent(bytes);
@@ -112,9 +118,9 @@ final class OutboundQueue {
 
     private void discard() {
         draining.set(false);
-        for (ByteBuf frame = queue.poll(); frame != null; frame = queue.poll()) {
-            queuedBytes.addAndGet(-frame.readableBytes());
-            frame.release();
+        for (Queued next = queue.poll(); next != null; next = queue.poll()) {
+queuedBytes.addAndGet(-next.frame.readableBytes());
+next.frame.release();
         }
     }
 }

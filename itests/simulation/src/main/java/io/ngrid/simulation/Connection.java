@@ -1,5 +1,8 @@
 package io.ngrid.simulation;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
@@ -21,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Connection {
     private static final int OVERHEAD = 64;
 
-    private record Packet(Message message, long departs, long arrives, int size) {}
+    /** A message, or with size 0 a segment that does not complete it. */
+private record Packet(Message message, long departs, long arrives, int size) {}
 
     /** One end of the connection: its node's view of it, and the messages that it has in flight. */
     final class End {
@@ -29,7 +33,9 @@ final class Connection {
         final Peer peer;
         private final Link link;
         private final Deque<Packet> outgoing = new ArrayDeque<>();
-        private long outgoingBytes;
+        private final Transmitter transmitter;
+private final Transmitter snapshotTransmitter;
+private long outgoingBytes;
         private long lastArrival;
         private long lastSnapshotArrival;
         private long diedAt = Long.MAX_VALUE;
@@ -44,6 +50,11 @@ final class Connection {
             this.peer = other.asPeer();
             this.link = owner.network.link(owner.node(), other.node());
             this.lastRead = owner.network.time.now();
+BooleanSupplier paused = () -> owner.isPaused() || other.isPaused();
+VirtualTime time = owner.network.time;
+transmitter = new Transmitter(owner.network, link, paused, (message, complete) -> propagate(message, time.now(), complete ? size(message) : 0));
+snapshotTransmitter = new Transmitter(owner.network, link, paused, (message, complete) -> {
+if (complete) { sendOnSnapshotChannel(message, time.now()); } });
         }
 
         End other() {
@@ -55,7 +66,10 @@ final class Connection {
         }
 
         boolean send(Message message, long departs) {
-            if (message instanceof SnapshotChunk || message instanceof SnapshotAck) {
+            boolean isSnapshot = message instanceof SnapshotChunk || message instanceof SnapshotAck;
+Transmitter limited = isSnapshot ? snapshotTransmitter : transmitter;
+if (limited.isInUse()) { return broken || limited.offer(message, departs); }
+if (isSnapshot) {
                 sendOnSnapshotChannel(message, departs);
                 return true;
             }
@@ -63,13 +77,18 @@ final class Connection {
             if (!network.hasRoom(outgoingBytes + size) && !outgoing.isEmpty()) {
                 return false;
             }
-            long arrives = Math.max(lastArrival + 1, departs + delay());
+            propagate(message, departs, size);
+return true;
+}
+
+private void propagate(Message message, long departs, int size) {
+long arrives = Math.max(lastArrival + 1, departs + delay());
             lastArrival = arrives;
             outgoing.add(new Packet(message, departs, arrives, size));
             outgoingBytes += size;
-            pump();
-            return true;
-        }
+            pump(); }
+
+private List<Transmitter> transmitters() { return List.of(transmitter, snapshotTransmitter); }
 
         /**
          * Snapshots use a separate connection. Its messages are ordered only among themselves, and a cut link drops
@@ -130,7 +149,13 @@ final class Connection {
                 return;
             }
             Packet head = outgoing.peek();
-            if (head != null
+            if (head != null && head.size == 0) {
+outgoing.remove();
+dispatch(listener -> listener.receiving(other().peer.member()));
+pump();
+return;
+}
+if (head != null
                     && head.message instanceof LogEntries response
                     && network.fetchDelayer.intercept(
                             owner.node(), other().owner.node(), response)) {
@@ -170,17 +195,23 @@ final class Connection {
             network.trace.detail(
                     to.owner.number() * 31L + owner.number(),
                     () -> from.node() + " -> " + to.owner.node() + " " + describe(message));
-            to.owner.dispatch(() -> {
-                if (!to.closed) {
-                    to.lastRead = network.time.now();
-                    to.owner.listener.received(from, message);
-                }
-            });
+            dispatch(listener -> listener.received(from, message));
+}
+
+private void dispatch(Consumer<TransportListener> event) {
+End to = other();
+to.owner.dispatch(() -> {
+if (!to.closed) {
+to.lastRead = network.time.now();
+event.accept(to.owner.listener);
+}
+});
         }
 
         /** Keeps the messages that left before the node died, and drops those that it was about to send. */
         void dropUnsent(long now) {
             diedAt = now;
+transmitters().forEach(Transmitter::clear);
             outgoing.removeIf(packet -> packet.departs > diedAt);
         }
 
@@ -251,12 +282,18 @@ final class Connection {
     void pump() {
         first.pump();
         second.pump();
-    }
+resumeTransmission(); }
+
+void resumeTransmission() {
+first.transmitters().forEach(Transmitter::resume);
+second.transmitters().forEach(Transmitter::resume);
+}
 
     void restoreLatency() {
         if (!broken) {
             first.restoreLatency();
             second.restoreLatency();
+resumeTransmission();
         }
     }
 
@@ -303,6 +340,8 @@ final class Connection {
             broken = true;
             first.outgoing.clear();
             second.outgoing.clear();
+first.transmitters().forEach(Transmitter::clear);
+second.transmitters().forEach(Transmitter::clear);
             network.trace.note(description);
         }
     }

@@ -64,7 +64,9 @@ final class Endpoint implements Transport {
         return alive && !lanes.hasCrashed();
     }
 
-    /** Whether it would accept a connection now. */
+    boolean isPaused() { return lanes.isPaused(); }
+
+/** Whether it would accept a connection now. */
     boolean isResponsive() {
         return isAlive() && !lanes.isPaused();
     }
@@ -102,6 +104,7 @@ final class Endpoint implements Transport {
         List<Runnable> events = List.copyOf(pendingEvents);
         pendingEvents.clear();
         events.forEach(Runnable::run);
+latest.values().forEach(Connection::resumeTransmission);
     }
 
     void resolve(Peer peer) {

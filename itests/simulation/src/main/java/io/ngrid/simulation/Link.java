@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-/** One direction of the network between two nodes, with its latency and faults. */
+/** One direction of the network between two nodes, with its latency, bandwidth and faults. */
 final class Link {
     long minDelayNanos;
     long maxDelayNanos;
@@ -10,14 +10,26 @@ final class Link {
 
     int duplicatesPerMillion;
 
-    private int cuts;
+    final Bandwidth bandwidth = new Bandwidth();
+private final Bandwidth senderPort;
+private final Bandwidth receiverPort;
+private int cuts;
 
-    Link(long minDelayNanos, long maxDelayNanos) {
+    Link(long minDelayNanos, long maxDelayNanos, Bandwidth senderPort, Bandwidth receiverPort) {
+this.senderPort = senderPort;
+this.receiverPort = receiverPort;
         this.minDelayNanos = minDelayNanos;
         this.maxDelayNanos = maxDelayNanos;
     }
 
-    /** Blocks the link. Cuts nest: each needs its own call of {@link #heal}. */
+    boolean isLimited() { return bandwidth.isLimited() || senderPort.isLimited() || receiverPort.isLimited(); }
+
+/** Returns the time at which bytes have passed this link and both ports. */
+long reserve(long bytes, long now) {
+return Math.max(bandwidth.reserve(bytes, now), Math.max(senderPort.reserve(bytes, now), receiverPort.reserve(bytes, now)));
+}
+
+/** Blocks the link. Cuts nest: each needs its own call of {@link #heal}. */
     void cut() {
         cuts++;
     }

@@ -79,6 +79,7 @@ record Plan(
     static final long LAST_SEED_WITHOUT_SIZES = 700_000;
 
     static final long LAST_SEED_WITHOUT_COORDINATION = 800_000;
+static final long LAST_SEED_WITHOUT_BANDWIDTH = 900_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -187,7 +188,10 @@ record Plan(
         return seed > LAST_SEED_WITHOUT_COORDINATION && hasKeysAndLocks();
     }
 
-    SizeLimits limits() {
+    /** Whether the ports are slow while faults are injected, so that messages arrive in parts. */
+boolean hasSlowPorts() { return seed > LAST_SEED_WITHOUT_BANDWIDTH && seed % 8 < 3; }
+
+SizeLimits limits() {
         return hasScaledLimits() ? SCALED_LIMITS : SizeLimits.DEFAULT;
     }
 
@@ -208,7 +212,7 @@ record Plan(
                 : new History.Queue(name, Long.MAX_VALUE, false);
     }
 
-    private static long pick(SplittableRandom random, long... choices) {
+    static long pick(SplittableRandom random, long... choices) {
         return choices[random.nextInt(choices.length)];
     }
 

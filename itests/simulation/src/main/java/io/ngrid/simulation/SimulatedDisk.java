@@ -32,6 +32,9 @@ final class SimulatedDisk implements Disk {
 
         /** Duration of the next fsync. */
         long forceNanos();
+
+/** The time that the disk needs for an amount of data. */
+default long transferNanos(long bytes) { return 0; }
     }
 
     /** Aborts the current turn because the node has crashed. */
@@ -217,6 +220,7 @@ final class SimulatedDisk implements Disk {
                 length += source.remaining();
                 zeros = zeros && isZero(source); // preallocation
             }
+machine.busy(zeros ? 0 : machine.transferNanos(length));
             use(path);
             try {
                 file.write(sources, position);

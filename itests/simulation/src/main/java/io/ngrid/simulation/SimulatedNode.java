@@ -34,6 +34,9 @@ final class SimulatedNode {
         long minForceNanos = 50_000;
         long maxForceNanos = 1_000_000;
         long maxWakeNanos = 20_000;
+/** The bytes per second at which each lane can write. */
+long diskRate = Bandwidth.UNLIMITED;
+
         long segmentBytes = 256 << 10;
         int largeBodyBytes = StorageOptions.NEVER;
 
@@ -497,7 +500,10 @@ final class SimulatedNode {
         return Objects.requireNonNull(client);
     }
 
-    /** The source of map change notifications. */
+    /** See {@link EventLoopClient.Inbox#backlogLimit}. */
+long backlogLimit() { return Objects.requireNonNull(engine).backlogLimit(); }
+
+/** The source of map change notifications. */
     MapWatch maps() {
         return Objects.requireNonNull(engine).watch();
     }
@@ -599,5 +605,8 @@ final class SimulatedNode {
         public long forceNanos() {
             return cluster.time().random().nextLong(machine.minForceNanos, machine.maxForceNanos + 1);
         }
+
+@Override
+public long transferNanos(long bytes) { return bytes * SimulatedCluster.SECOND / machine.diskRate; }
     }
 }

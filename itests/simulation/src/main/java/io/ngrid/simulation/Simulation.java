@@ -130,7 +130,11 @@ public final class Simulation {
             machine.clockRate = 1_000_000 + cluster.time().random().nextInt(-plan.drift(), plan.drift() + 1);
             cluster.add(machine, plan.maxDelayNanos() / 20, plan.maxDelayNanos());
         }
-        recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALUES));
+        if (plan.hasSlowPorts()) {
+cluster.network().segmentBytes = 1_500;
+cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
+}
+recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALUES));
         recorder.padValues(plan.sharesBodies() ? 700 : 0);
         workload = new Workload(cluster, plan, recorder);
         consumers =
@@ -172,7 +176,8 @@ public final class Simulation {
      * @return the result
      */
     public static Outcome run(long seed, Options options, @Nullable Consumer<String> listener) {
-        Plan plan = Plan.of(seed, options);
+        if (LoadPlan.isLoadSeed(seed)) { return LoadSimulation.run(LoadPlan.of(seed), options.components(), listener); }
+Plan plan = Plan.of(seed, options);
         Simulation simulation = new Simulation(plan, options, listener);
         Violation violation = null;
         try {

@@ -31,7 +31,9 @@ final class VirtualNetwork {
         void sent(Member from, NodeId to, Message message);
     }
 
-    final VirtualTime time;
+    private record Port(Bandwidth out, Bandwidth in) {}
+
+final VirtualTime time;
     final Trace trace;
     final Observer observer;
     final long electionTimeoutNanos;
@@ -44,7 +46,14 @@ final class VirtualNetwork {
     /** The messages that a scenario withholds from all receivers. */
     Predicate<Message> dropped = message -> false;
 
-    private @Nullable SettledRequests settledRequests;
+    /** The unit in which a link with limited bandwidth transmits messages. */
+int segmentBytes = 8 << 10;
+
+/** What the operating system buffers for one direction of a connection on such a link. */
+int socketBufferBytes = 256 << 10;
+
+private final TreeMap<NodeId, Port> ports = new TreeMap<>();
+private @Nullable SettledRequests settledRequests;
 
     private final TreeMap<NodeId, Endpoint> endpoints = new TreeMap<>();
     private final TreeMap<NodeId, TreeMap<NodeId, Link>> links = new TreeMap<>();
@@ -67,14 +76,24 @@ final class VirtualNetwork {
     void add(NodeId node, long minDelayNanos, long maxDelayNanos) {
         TreeMap<NodeId, Link> outgoing = new TreeMap<>();
         for (NodeId other : List.copyOf(links.keySet())) {
-            outgoing.put(other, new Link(minDelayNanos, maxDelayNanos));
-            linksFrom(other).put(node, new Link(minDelayNanos, maxDelayNanos));
+            outgoing.put(other, new Link(minDelayNanos, maxDelayNanos, port(node).out, port(other).in));
+            linksFrom(other).put(node, new Link(minDelayNanos, maxDelayNanos, port(other).out, port(node).in));
             time.after(0, 20 * MILLI, () -> maintain(other, node));
         }
         links.put(node, outgoing);
     }
 
-    private TreeMap<NodeId, Link> linksFrom(NodeId from) {
+    private Port port(NodeId node) { return ports.computeIfAbsent(node, added -> new Port(new Bandwidth(), new Bandwidth())); }
+
+/** Limits each direction of a node's port, which all its links share. */
+void limitPort(NodeId node, long bytesPerSecond) {
+port(node).out.bytesPerSecond = bytesPerSecond;
+port(node).in.bytesPerSecond = bytesPerSecond;
+}
+
+void limitPorts(long bytesPerSecond) { nodes().forEach(node -> limitPort(node, bytesPerSecond)); }
+
+private TreeMap<NodeId, Link> linksFrom(NodeId from) {
         TreeMap<NodeId, Link> outgoing = links.get(from);
         if (outgoing == null) {
             throw new IllegalArgumentException("no node " + from);
@@ -145,8 +164,9 @@ final class VirtualNetwork {
         return outboundBytes <= maxOutboundBytes;
     }
 
-    /** Restores normal latency, including for messages in flight, and the production buffer limit. */
+    /** Restores normal latency, including for messages in flight, unlimited ports, and the production buffer limit. */
     void restoreLatency() {
+limitPorts(Bandwidth.UNLIMITED);
         maxOutboundBytes = TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES;
         for (NodeId one : nodes()) {
             Endpoint endpoint = endpoints.get(one);

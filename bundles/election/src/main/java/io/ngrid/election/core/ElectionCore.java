@@ -89,7 +89,9 @@ public final class ElectionCore implements Election {
         }
         if (event instanceof ElectionEvent.Received received) {
             received(received.from(), received.message());
-        } else if (event instanceof ElectionEvent.Connected connected) {
+        } else if (event instanceof ElectionEvent.Contact contact) {
+contact(contact.from());
+} else if (event instanceof ElectionEvent.Connected connected) {
             connected(connected.peer());
         } else if (event instanceof ElectionEvent.Disconnected disconnected) {
             disconnected(disconnected.peer());
@@ -154,7 +156,16 @@ public final class ElectionCore implements Election {
         }
     }
 
-    private boolean leaderSeen(NodeId leader, long epoch) {
+    /** [E8] Contact only postpones timeouts. It is no echo, and does not restore a lost leader, which may have stepped down. */
+private void contact(Member from) {
+// A leader that has restarted is not mistaken for its former run, because a new connection begins without a heartbeat.
+if (state.peers.onContact(from, state.now()) && state.hasLeader() && state.leaderTracker.isLeader(from.node())) {
+state.leaderTracker.onContact(from.node(), state.ballot.epoch(), state.now());
+}
+fetcher.onContact(from);
+}
+
+private boolean leaderSeen(NodeId leader, long epoch) {
         if (epoch < state.ballot.epoch()) {
             return false; // it will learn the higher epoch from our heartbeats
         }

@@ -94,16 +94,20 @@ final class LeaderRole {
         return reported != null && reported.enough();
     }
 
-    /** [E5] Whether a voter has echoed recently. */
-    boolean isActive(Member voter) {
-        return rounds.isActive(voter, state.now());
-    }
+    /** [E5] Whether a voter has echoed recently, or still follows this leader although data delays its echoes [E8]. */
+boolean isActive(Member voter) {
+return rounds.isActive(voter, state.now()) || follows(state.peers.current(voter, state.now()));
+}
+
+private boolean follows(@Nullable Heartbeat heartbeat) {
+return heartbeat != null && heartbeat.healthy() && heartbeat.epoch() == state.ballot.epoch() && state.self.node().equals(heartbeat.leader());
+}
 
     private List<Member> activeVoters(boolean grace) {
         List<Member> live = grace ? state.liveMembers() : List.of();
         List<Member> active = new ArrayList<>();
         for (Member voter : state.configuration().allVoters()) {
-            if (voter.equals(state.self) || rounds.isActive(voter, state.now()) || live.contains(voter)) {
+            if (voter.equals(state.self) || isActive(voter) || live.contains(voter)) {
                 active.add(voter);
             }
         }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks which peers are connected, and the time and content of each one's last heartbeat. */
+/** Tracks which peers are connected, each one's last heartbeat, and the time of its last contact. */
 final class PeerLiveness {
-    /** A voter whose last heartbeat arrived within an election timeout. */
+    /** A voter that has made contact within an election timeout. */
     record Voter(Member member, Heartbeat heartbeat) {
         NodeId node() {
             return member.node();
@@ -34,7 +34,7 @@ final class PeerLiveness {
         @Nullable
         Heartbeat heartbeat;
 
-        long lastHeartbeatNanos;
+        long lastContactNanos;
         Echo echo = Echo.NONE;
 
         Peer(Member member) {
@@ -70,14 +70,29 @@ final class PeerLiveness {
             peers.put(from.node(), peer);
         }
         peer.heartbeat = heartbeat;
-        peer.lastHeartbeatNanos = nowNanos;
+        peer.lastContactNanos = nowNanos;
         Echo last = peer.echo;
         if (heartbeat.epoch() > last.epoch() || heartbeat.epoch() == last.epoch() && heartbeat.round() > last.round()) {
             peer.echo = new Echo(heartbeat.round(), heartbeat.epoch());
         }
     }
 
-    Echo echoFor(NodeId node) {
+    /** [E8] Keeps the last heartbeat of a peer valid. Returns false if it has sent none on this connection. */
+boolean onContact(Member from, long nowNanos) {
+Peer peer = peers.get(from.node());
+if (peer == null || peer.heartbeat == null || !peer.member.equals(from)) { return false; }
+peer.lastContactNanos = nowNanos;
+return true;
+}
+
+/** The last heartbeat of a member that has made contact within an election timeout, or null. */
+@Nullable
+Heartbeat current(Member member, long nowNanos) {
+Peer peer = peers.get(member.node());
+return peer != null && peer.member.equals(member) && nowNanos - peer.lastContactNanos < timeoutNanos ? peer.heartbeat : null;
+}
+
+Echo echoFor(NodeId node) {
         Peer peer = peers.get(node);
         return peer == null ? Echo.NONE : peer.echo;
     }
@@ -102,7 +117,7 @@ final class PeerLiveness {
         for (Peer peer : peers.values()) {
             Heartbeat last = peer.heartbeat;
             if (last != null
-                    && nowNanos - peer.lastHeartbeatNanos < timeoutNanos
+                    && nowNanos - peer.lastContactNanos < timeoutNanos
                     && configuration.isVoter(peer.member)) {
                 voters.add(new Voter(peer.member, last));
             }
@@ -114,7 +129,7 @@ final class PeerLiveness {
     long nextTimeout(long nowNanos, long limitNanos) {
         long next = limitNanos;
         for (Peer peer : peers.values()) {
-            long until = peer.lastHeartbeatNanos + timeoutNanos;
+            long until = peer.lastContactNanos + timeoutNanos;
             if (peer.heartbeat != null && nowNanos - until < 0) {
                 next = Deadlines.earlier(next, until);
             }

@@ -1,5 +1,7 @@
 package io.ngrid.replication.core;
 
+import io.ngrid.spi.replication.ReplicationOptions;
+import io.ngrid.spi.AdaptiveWindow;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -37,7 +39,8 @@ final class Progress {
     private final Member member;
     private final LagThrottle lag;
     private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
-    private Mode mode = Mode.PROBE;
+    private final AdaptiveWindow window;
+private Mode mode = Mode.PROBE;
     private boolean connected;
     private boolean probeInFlight;
     private boolean windowFull;
@@ -68,6 +71,8 @@ final class Progress {
         this.log = local.tail;
         this.epoch = epoch;
         this.next = next;
+long maxBytes = local.options.maxInFlightBytes();
+this.window = AdaptiveWindow.ofConnection(Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, maxBytes), maxBytes, local.options.retryNanos());
         this.lag = new LagThrottle(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
     }
 
@@ -146,7 +151,9 @@ final class Progress {
             waitingSinceNanos = nowNanos;
         }
         while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match) {
-            inFlightBytes -= inFlight.removeFirst().bytes;
+            InFlightRequest acked = inFlight.removeFirst();
+inFlightBytes -= acked.bytes;
+window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
             windowFull = false;
         }
         next = Math.max(next, match + 1);
@@ -283,17 +290,18 @@ final class Progress {
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        long room = local.options.maxInFlightBytes() - inFlightBytes;
-        if (room <= 0 && !inFlight.isEmpty()) {
+        long room = window.limit() - inFlightBytes; if (room <= 0) {
             windowFull = true;
             return;
         }
-        List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.max(room, 1)));
+        // With several requests in a window, the link stays busy while the follower flushes one of them.
+long batchBytes = Math.max(window.limit(), ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
+List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
         long bytes = 0;
         for (LogEntry entry : entries) {
             bytes += entry.size();
         }
-        if (bytes > room && !inFlight.isEmpty()) {
+        if (inFlightBytes + bytes > local.options.maxInFlightBytes() && !inFlight.isEmpty()) {
             windowFull = true; // an oversized entry is sent only when nothing else is in flight
             return;
         }
@@ -302,7 +310,7 @@ final class Progress {
         }
         send(commitIndex, entries, out);
         next += entries.size();
-        inFlight.add(new InFlightRequest(next - 1, bytes));
+        inFlight.add(new InFlightRequest(next - 1, bytes, window.mark(), nowNanos));
         inFlightBytes += bytes;
     }
 
@@ -374,5 +382,5 @@ final class Progress {
         SNAPSHOT
     }
 
-    private record InFlightRequest(long lastIndex, long bytes) {}
+    private record InFlightRequest(long lastIndex, long bytes, long mark, long sentNanos) {}
 }

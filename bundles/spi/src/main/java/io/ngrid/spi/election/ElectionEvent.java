@@ -35,6 +35,13 @@ public sealed interface ElectionEvent {
      */
     record Received(Member from, Message message) implements ElectionEvent {}
 
+/**
+ * Data is arriving from a member, and its heartbeats may be queued behind it [E8].
+ *
+ * @param from the sender
+ */
+record Contact(Member from) implements ElectionEvent {}
+
     /**
      * A REPLICATION_REQUEST was received and is about to be passed to the replication core. Its sender leads that
      * epoch.

@@ -39,4 +39,7 @@ public record ReplicationOptions(
 
     /** Default of {@code maxInFlightBytes}: 8 MiB. */
     public static final long DEFAULT_MAX_IN_FLIGHT_BYTES = 8 << 20;
+
+/** The size to which a window can shrink on a slow link: 64 KiB [R8]. */
+public static final long MIN_IN_FLIGHT_BYTES = 64 << 10;
 }

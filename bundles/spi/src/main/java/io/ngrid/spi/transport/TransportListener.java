@@ -32,6 +32,13 @@ public interface TransportListener {
     void received(Member from, Message message);
 
     /**
+     * A part of a message was received, and the rest has yet to arrive [E8]. Not called for management messages or snapshot connections.
+     *
+     * @param from the member at the other end of the connection
+     */
+    default void receiving(Member from) {}
+
+    /**
      * A node has responded at a configured address. Also called for this node's own address.
      *
      * @param address the address, as configured

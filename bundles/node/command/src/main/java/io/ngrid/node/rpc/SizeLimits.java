@@ -28,7 +28,13 @@ public record SizeLimits(int frameBytes) {
         return frameBytes / 2;
     }
 
-    /** The writes that share a log entry. */
+    /** The automatic renewals that a proxy may send while its window is full. The last of them may exceed it. */
+public int renewalBytes() { return frameBytes / 256; }
+
+/** The elements in one part of a poll's or a receive's response. The last element may exceed it. */
+public int partBytes() { return frameBytes / 64; }
+
+/** The writes that share a log entry. */
     public int batchBytes() {
         return frameBytes / 64;
     }
@@ -38,7 +44,7 @@ public record SizeLimits(int frameBytes) {
         return frameBytes / 256;
     }
 
-    /** The elements or results in one response. The last element, or a single result, may exceed it. */
+    /** The elements of a read, or the results, in one response. The last element, or a single result, may exceed it. */
     public int responseBytes() {
         return frameBytes / 4;
     }
@@ -59,8 +65,7 @@ public record SizeLimits(int frameBytes) {
     }
 
     /** The large answers that wait for the send buffer of one node. The last of them may exceed it. */
-    public long unsentAnswerBytes() {
-        return 4L * frameBytes;
+    public long unsentAnswerBytes() { return frameBytes / 16;
     }
 
     /** The size from which a result or an answer is large. A full window of smaller ones fits into one response. */

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -67,7 +68,7 @@ final class NodeContext implements ProxyLink.Host {
     private int port;
 
     private @Nullable ReplicatedGroup group;
-    private @Nullable ProxyLink link;
+    private volatile @Nullable ProxyLink link;
 
     NodeContext(NGridConfig config, NodeDependencies dependencies, Lane loop, Runnable notifyListeners) {
         this.config = config;
@@ -105,8 +106,7 @@ final class NodeContext implements ProxyLink.Host {
         identity.opened(storage.identity());
         link = new ProxyLink(
                 this,
-                dependencies.limits(),
-                connections,
+                dependencies.limits(), FlowLimits.of(config, dependencies.limits()), connections,
                 callback,
                 storage.identity().start());
     }
@@ -231,7 +231,13 @@ final class NodeContext implements ProxyLink.Host {
         return Objects.requireNonNull(link);
     }
 
-    /** The proxy for local calls. */
+    /** See {@link ClientProxy#backlogLimit}. Any thread. */
+long backlogLimit() {
+ProxyLink opened = link;
+return opened == null ? Long.MAX_VALUE : opened.proxy().backlogLimit();
+}
+
+/** The proxy for local calls. */
     ClientProxy proxy() {
         return link().proxy();
     }

@@ -315,7 +315,10 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     }
 
     @Override
-    public String olderNodes() {
+    public long backlogLimit() { return node.backlogLimit(); }
+
+@Override
+public String olderNodes() {
         return node.upgrades.olderNodes();
     }
 

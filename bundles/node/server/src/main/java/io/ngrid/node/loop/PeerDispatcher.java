@@ -1,5 +1,7 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.spi.message.SnapshotAck;
+import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.spi.ClusterId;
@@ -29,6 +31,7 @@ final class PeerDispatcher implements TransportListener {
     private final NodeContext node;
     private final GroupSupervisor supervisor;
     private final PeerPayloadDecoder decoder;
+private final long contactIntervalNanos;
 
     /** Set once the transport may have lost an event. Later messages must not be handled without it. */
     private volatile @Nullable Error outOfMemory;
@@ -38,6 +41,7 @@ final class PeerDispatcher implements TransportListener {
     PeerDispatcher(NodeContext node, GroupSupervisor supervisor) {
         this.node = node;
         this.supervisor = supervisor;
+this.contactIntervalNanos = node.config.heartbeat().toNanos() * 5 / 4;
         this.decoder = new PeerPayloadDecoder(node.config.nodeId());
     }
 
@@ -57,7 +61,10 @@ final class PeerDispatcher implements TransportListener {
     }
 
     @Override
-    public void resolved(PeerAddress address, Member member) {
+    public void receiving(Member from) { dispatch(() -> onContact(from, node.now())); }
+
+@Override
+public void resolved(PeerAddress address, Member member) {
         dispatch(() -> {
             node.configuredPeers.resolved(address, member);
             supervisor.formation.handle(new FormationEvent.Resolved(address, member));
@@ -146,7 +153,9 @@ final class PeerDispatcher implements TransportListener {
         } else if (message instanceof ReplicationAck ack) {
             node.meters.acknowledged(from.node(), ack, now);
         }
-        ProxyLink link = node.link();
+        if (!(message instanceof SnapshotChunk || message instanceof SnapshotAck)) { // they have their own connection
+onContact(from, now); }
+ProxyLink link = node.link();
         if (message instanceof FormationNotice notice) {
             onFormationNotice(from, notice, now);
         } else if (supervisor.lifecycle.isDegraded() && !isResponse) { // neither votes nor acknowledges [D1]
@@ -165,7 +174,12 @@ final class PeerDispatcher implements TransportListener {
         }
     }
 
-    private void onFormationNotice(Member from, FormationNotice notice, long now) {
+    /** [E8] Other data takes the place of heartbeats only while those are overdue, so that it normally costs no event. */
+private void onContact(Member from, long now) {
+if (node.peers.refresh(from, contactIntervalNanos, now) && node.group() != null) { node.group().contact(from, now); }
+}
+
+private void onFormationNotice(Member from, FormationNotice notice, long now) {
         LogEntry entry = notice.entry();
         if (supervisor.refillPolicy.tryStart(notice, node.self().storage())) {
             supervisor.refill(from);

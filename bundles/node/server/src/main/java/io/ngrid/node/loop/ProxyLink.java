@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.command.Action;
@@ -52,14 +53,17 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         long now();
     }
 
-    private final Host node;
+    /** The unsent responses for one node. Those without elements or values overtake the others, so that renewals are answered [R8]. */
+private record Responses(Outbox results, Outbox data) {}
+
+private final Host node;
     private final SizeLimits limits;
     private final Connections connections;
     private final CompletionQueue completions;
     private final ClientProxy proxy;
     private final WriteBatcher batches;
     private Deque<Runnable> local = new ArrayDeque<>();
-    private final Map<Member, Outbox> responses = new LinkedHashMap<>();
+    private final Map<Member, Responses> responses = new LinkedHashMap<>();
     private final Outbox requests;
     private @Nullable NodeId leader;
     private long epoch = -1;
@@ -67,14 +71,14 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private String unavailableReason = "";
     private boolean outOfService;
 
-    ProxyLink(Host node, SizeLimits limits, Connections connections, Lane callback, long start) {
+    ProxyLink(Host node, SizeLimits limits, FlowLimits flow, Connections connections, Lane callback, long start) {
         this.limits = limits;
         this.requests = new Outbox(limits, this::sendToLeader);
         this.connections = connections;
         this.node = node;
         this.completions = new CompletionQueue(callback);
         this.batches = new WriteBatcher(limits, this::hasLevel, this::sendNow);
-        this.proxy = new ClientProxy(node.newUuid(), start, limits, this, node.now());
+        this.proxy = new ClientProxy(node.newUuid(), start, limits, flow, this, node.now());
     }
 
     ClientProxy proxy() {
@@ -206,9 +210,11 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
             accepted.run();
         } else if (isReachable(to)) {
             boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
-            responses
-                    .computeIfAbsent(to, member -> new Outbox(limits, body -> sendTo(member, body)))
-                    .send(() -> ResponseEncoder.encode(response, limits), batchable, accepted);
+            Responses unsent = responses.computeIfAbsent(to, member -> new Responses(outbox(member), outbox(member)));
+boolean hasData = hasData(response);
+if (!hasData) { unsent.data.flush(); // it overtakes only those that wait for the send buffer
+}
+(hasData ? unsent.data : unsent.results).send(() -> ResponseEncoder.encode(response, limits), batchable, accepted);
         } else {
             accepted.run(); // the proxy will retry, here or at another leader
         }
@@ -219,7 +225,14 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         return to.equals(node.self()) || connections.isConnected(to);
     }
 
-    private boolean sendTo(Member to, byte[] body) {
+    private static boolean hasData(Response response) {
+return response instanceof Response.Answered || response instanceof Response.Part
+|| (response instanceof Response.Executed executed && !executed.bodies().isEmpty());
+}
+
+private Outbox outbox(Member to) { return new Outbox(limits, body -> sendTo(to, body)); }
+
+private boolean sendTo(Member to, byte[] body) {
         // After a disconnect the response is dropped: the proxy will retry, here or at another leader.
         return !connections.isConnected(to) || node.send(to.node(), new ClientResponse(body));
     }
@@ -247,8 +260,9 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     /** Iterates over a copy, because a response's callback may add an outbox. */
     private void forEachResponseOutbox(Consumer<Outbox> action) {
-        for (Outbox outbox : responses.values().toArray(new Outbox[responses.size()])) {
-            action.accept(outbox);
+        for (Responses unsent : responses.values().toArray(new Responses[responses.size()])) {
+action.accept(unsent.results);
+action.accept(unsent.data);
         }
     }
 
@@ -258,8 +272,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     /** Whether any message is waiting for buffer space. */
     boolean isBackpressured() {
-        for (Outbox outbox : responses.values()) {
-            if (!outbox.isEmpty()) {
+        for (Responses unsent : responses.values()) { if (!unsent.results.isEmpty() || !unsent.data.isEmpty()) {
                 return true;
             }
         }

@@ -1,5 +1,6 @@
 package io.ngrid.node.client.session;
 
+import java.util.function.LongSupplier;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -16,7 +17,7 @@ import java.util.Map;
 /**
  * Bounds the pending calls of a node, so that no call is queued behind one that waits for it [R7]. Thread-safe.
  *
- * <p>Settlements and renewals, receives, and all other calls have separate limits. A call that starts to wait for an
+ * <p>Automatic renewals, settlements, receives, and all other calls have separate limits. A call that starts to wait for an
  * element or for room returns its capacity, so only calls that the leader is about to answer hold any. The element of a
  * waiting offer belongs to a blocked thread, which would keep it in memory anyway.
  */
@@ -24,16 +25,27 @@ final class CallAdmission {
     /** The waiting calls that a queue may have for elements, and again for room, however many the node has. */
     static final int WAITING_PER_QUEUE = 64;
 
-    private final int maxCalls;
+    /** The wait of a thread that must not block. */
+static final LongSupplier NO_WAIT = () -> 0;
+
+private final int maxCalls;
     private final CallLimiter settling;
     private final CallLimiter receiving;
     private final CallLimiter others;
+private final CallLimiter renewing;
+private final LongSupplier backlogLimit;
+
+/** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
+private final CallLimiter paced;
 
     // Guarded by this. They count the calls that may wait, from their admission to their completion.
     private final Map<WaitingCalls.Key, Integer> waiting = new HashMap<>();
     private int allWaiting;
 
-    CallAdmission(int maxCalls, long maxBytes) {
+    CallAdmission(int maxCalls, long maxBytes, LongSupplier backlogLimit) {
+this.backlogLimit = backlogLimit;
+paced = new CallLimiter(maxCalls, backlogLimit);
+renewing = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
         settling = new CallLimiter(maxCalls, maxBytes / 4);
         receiving = new CallLimiter(maxCalls, maxBytes / 4);
@@ -41,20 +53,25 @@ final class CallAdmission {
     }
 
     /**
-     * Admits a call. See {@link CallLimiter#acquire} for the parameters.
-     *
+     * Admits a call.
+ *
+ * @param waitNanos supplies how much longer it may block
+ * @param interruptible see {@link CallLimiter#acquire}
      * @throws OverloadedException if there is no capacity in time
      */
-    void admit(PendingCall<?> call, long waitNanos, boolean interruptible) throws InterruptedException {
+    void admit(PendingCall<?> call, LongSupplier waitNanos, boolean interruptible) throws InterruptedException {
         boolean admitted = false;
         try {
             if (call instanceof PendingWrite write && write.waits()) {
                 addWaiting(write);
             }
             CallLimiter limiter = call instanceof PendingWrite write ? limiter(write) : others;
-            if (!limiter.acquire(call.weight, () -> target(call), waitNanos, interruptible)) {
-                throw new OverloadedException("not executed: too many operations are pending on this node");
-            }
+            call.inBacklog = limiter == others;
+if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.MAX_VALUE) {
+acquire(paced, call, waitNanos, interruptible);
+call.paced = true;
+}
+acquire(limiter, call, limiter == renewing ? NO_WAIT : waitNanos, interruptible);
             call.limiter = limiter;
             admitted = true;
         } finally {
@@ -64,9 +81,15 @@ final class CallAdmission {
         }
     }
 
-    /** See {@link io.ngrid.node.client.GridClient#hasCapacity}. */
+    private static void acquire(CallLimiter limiter, PendingCall<?> call, LongSupplier waitNanos, boolean interruptible) throws InterruptedException {
+if (!limiter.tryAcquire(call.weight) && !limiter.acquire(call.weight, target(call), waitNanos.getAsLong(), interruptible)) {
+throw new OverloadedException("not executed: too many operations are pending on this node");
+}
+}
+
+/** See {@link io.ngrid.node.client.GridClient#hasCapacity}. */
     boolean hasCapacity() {
-        return settling.isHalfEmpty() && receiving.isHalfEmpty() && others.isHalfEmpty();
+        return settling.isHalfEmpty() && receiving.isHalfEmpty() && others.isHalfEmpty() && others.bytes() < backlogLimit.getAsLong() / 2;
     }
 
     /** Returns the capacity of a call that starts to wait. Idempotent. */
@@ -76,6 +99,10 @@ final class CallAdmission {
             limiter.release(call.weight);
             call.limiter = null;
         }
+if (call.paced) {
+paced.release(call.weight);
+call.paced = false;
+}
     }
 
     /** Returns all that a call holds. Idempotent. */
@@ -106,7 +133,8 @@ final class CallAdmission {
 
     private CallLimiter limiter(PendingWrite write) {
         Action action = write.action;
-        if (write.turnOnly || action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll) {
+        if (write.renews) { return renewing; }
+if (write.turnOnly || write.consumes()) {
             return receiving;
         }
         boolean settles = action instanceof DeliveryAction.Settling

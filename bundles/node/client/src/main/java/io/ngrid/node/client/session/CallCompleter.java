@@ -35,7 +35,9 @@ final class CallCompleter {
     private final DeadlineQueue deadlines = new DeadlineQueue();
     private final AbandonedReceives abandonedReceives = new AbandonedReceives();
     private final UnansweredCalls unanswered = new UnansweredCalls();
-    private int orphans;
+    final Backlog backlog;
+final RenewalDelay renewalDelay = new RenewalDelay();
+private int orphans;
 
     /** @param retry queues a waiting call */
     CallCompleter(
@@ -45,8 +47,8 @@ final class CallCompleter {
             WritePipeline writes,
             ReadPipeline reads,
             WaitingCalls waiting,
-            CallBatcher batcher,
-            Consumer<PendingWrite> retry) {
+            CallBatcher batcher, Backlog backlog, Consumer<PendingWrite> retry) {
+this.backlog = backlog;
         this.retry = retry;
         this.out = out;
         this.connection = connection;
@@ -83,13 +85,15 @@ final class CallCompleter {
     // ---- results
 
     void succeed(PendingRead read, GridClient.ReadResult result, long now) {
-        remove(read, now);
+        backlog.onSucceeded(read, now);
+remove(read, now);
         deliver(read, result, result.answer() instanceof Answer.Failed);
     }
 
     /** Completes a write whose sequence is settled. */
     void succeed(PendingWrite write, GridClient.WriteResult result, long now) {
         untrack(write, now);
+backlog.onSucceeded(write, now);
         if (write.orphaned) {
             out.complete(() -> write.unclaimed(result));
         } else if (write.withdrawn && write.hasToWait(result)) {
@@ -137,7 +141,10 @@ final class CallCompleter {
         }
     }
 
-    void withdraw(PendingCall<?> call, long now) {
+    /** See {@link CallWindow#isTooLate}. */
+void failUnsent(PendingCall<?> call, long now) { fail(call, timeouts.tooLate(call, now), now); }
+
+void withdraw(PendingCall<?> call, long now) {
         remove(call, now);
         complete(call, call::withdraw);
     }
@@ -167,7 +174,9 @@ final class CallCompleter {
 
     void expire(long now) {
         for (PendingCall<?> call = deadlines.firstDue(now); call != null; call = deadlines.firstDue(now)) {
-            if (call instanceof PendingRead read) {
+            if (call instanceof PendingRead read && !read.sent && reads.inFlightCount() + writes.window().size() > 0 && connection.canSend()) {
+failUnsent(read, now);
+} else if (call instanceof PendingRead read) {
                 fail(read, timeouts.unanswered(read), now);
             } else if (call instanceof PendingWrite write) {
                 switch (write.phase) {
@@ -204,7 +213,8 @@ final class CallCompleter {
         } else if (write.action instanceof QueueAction.Poll) {
             orphan(write, now);
         } else {
-            fail(write, timeouts.unanswered(write), now);
+            writes.onTimedOut(write);
+fail(write, timeouts.unanswered(write), now);
         }
     }
 
@@ -318,7 +328,8 @@ final class CallCompleter {
                 out.measured(call instanceof PendingWrite, now - call.startNanos, now);
             }
         }
-        deadlines.remove(call);
+        renewalDelay.onFinished(call, now);
+deadlines.remove(call);
         call.finished = true;
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.node.client.session;
 
+import java.util.function.LongSupplier;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,11 +16,14 @@ final class CallLimiter {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, ArrayDeque<Condition>> waiters = new LinkedHashMap<>();
     private final int maxCalls;
-    private final long maxBytes;
+    private final LongSupplier maxBytes;
     private int calls;
     private long bytes;
 
-    CallLimiter(int maxCalls, long maxBytes) {
+    CallLimiter(int maxCalls, long maxBytes) { this(maxCalls, () -> maxBytes); }
+
+/** Blocked threads see a change of the byte limit only when capacity is released. */
+CallLimiter(int maxCalls, LongSupplier maxBytes) {
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
     }
@@ -27,27 +31,26 @@ final class CallLimiter {
     /**
      * Acquires capacity for a call. A call that exceeds the byte limit is admitted when no other is pending.
      *
-     * @param target supplies the name of its queue or map, if it has to wait
+     * @param target the name of its queue or map
      * @param waitNanos how long to block; 0 to fail immediately
      * @param interruptible if false, an interrupt does not end the wait, and the interrupt flag is preserved
      * @return false on timeout
      */
-    boolean acquire(long size, Supplier<String> target, long waitNanos, boolean interruptible)
+    boolean acquire(long size, String target, long waitNanos, boolean interruptible)
             throws InterruptedException {
         boolean interrupted = false;
         lock.lock();
         try {
-            if (waiters.isEmpty() && hasCapacity(size)) {
-                add(size);
+            if (tryAcquire(size)) {
                 return true;
             }
             if (waitNanos <= 0) {
                 return false;
             }
             Condition waiter = lock.newCondition();
-            String name = target.get();
+            
             try {
-                waiters.computeIfAbsent(name, key -> new ArrayDeque<>()).add(waiter);
+                waiters.computeIfAbsent(target, key -> new ArrayDeque<>()).add(waiter);
                 long remaining = waitNanos;
                 while (next() != waiter || !hasCapacity(size)) {
                     if (remaining <= 0) {
@@ -67,7 +70,7 @@ final class CallLimiter {
                 add(size);
                 return true;
             } finally {
-                leave(name, waiter);
+                leave(target, waiter);
                 signalNext();
             }
         } finally {
@@ -78,7 +81,17 @@ final class CallLimiter {
         }
     }
 
-    void release(long size) {
+    /** Acquires capacity if that is possible without waiting. */
+boolean tryAcquire(long size) {
+lock.lock();
+try {
+boolean fits = waiters.isEmpty() && hasCapacity(size);
+if (fits) { add(size); }
+return fits;
+} finally { lock.unlock(); }
+}
+
+void release(long size) {
         lock.lock();
         try {
             calls--;
@@ -96,14 +109,20 @@ final class CallLimiter {
     boolean isHalfEmpty() {
         lock.lock();
         try {
-            return waiters.isEmpty() && calls <= maxCalls / 2 && bytes <= maxBytes / 2;
+            return waiters.isEmpty() && calls <= maxCalls / 2 && bytes <= maxBytes.getAsLong() / 2;
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean hasCapacity(long size) {
-        return calls == 0 || (calls < maxCalls && bytes + size <= maxBytes);
+    /** The total size of the pending calls. */
+long bytes() {
+lock.lock();
+try { return bytes; } finally { lock.unlock(); }
+}
+
+private boolean hasCapacity(long size) {
+        return calls == 0 || (calls < maxCalls && bytes + size <= maxBytes.getAsLong());
     }
 
     private void add(long size) {

@@ -84,12 +84,12 @@ public final class ClientProxy {
      * @param session the random ID of the first session
      * @param start the node's start number
      */
-    public ClientProxy(UUID session, long start, SizeLimits limits, Out out, long nowNanos) {
+    public ClientProxy(UUID session, long start, SizeLimits limits, FlowLimits flow, Out out, long nowNanos) {
         this.out = out;
         maxCallBytes = limits.encodedCallBytes();
         now = nowNanos;
-        reads = new ReadPipeline(limits.windowBytes(), this::sendRead);
-        writes = new WritePipeline(session, limits, out::send);
+        reads = new ReadPipeline(limits.windowBytes(), flow, this::sendRead);
+        writes = new WritePipeline(session, limits, flow, out::send);
         handshake = new SessionHandshake(start, out::send);
         batcher = new CallBatcher(nowNanos);
         completer = new CallCompleter(
@@ -99,8 +99,7 @@ public final class ClientProxy {
                 writes,
                 reads,
                 waiting,
-                batcher,
-                call -> retry(call, 0));
+                batcher, new Backlog(flow), call -> retry(call, 0));
     }
 
     // ---- calls
@@ -108,11 +107,11 @@ public final class ClientProxy {
     public void submit(PendingCall<?> call, long nowNanos) {
         now = nowNanos;
         call.id = ++lastId;
-        // A lock renewal may overtake other writes, because none depends on it, and the lock could expire behind a
-        // backlog [R7].
+        // An automatic renewal overtakes other writes, because its lease could expire behind a backlog [R8].
         boolean renews = call instanceof PendingWrite write && (write.renews || write.action instanceof LockAction.Renew);
         call.arrival = renews ? Long.MIN_VALUE + call.id : ++lastArrival;
         completer.accept(call);
+completer.backlog.onSubmitted(call, now);
         if (retired) {
             completer.reject(call, new NodeClosedException("not executed: the node is closed"));
         } else if (outOfServiceReason != null) {
@@ -141,6 +140,7 @@ public final class ClientProxy {
             if (call instanceof PendingWrite write) {
                 write.waitsFirst = false;
                 writes.add(write);
+if (renews && connection.canSend()) { completer.renewalDelay.onSubmitted(write); }
             } else if (call instanceof PendingRead read) {
                 reads.add(read);
             }
@@ -180,7 +180,13 @@ public final class ClientProxy {
         return waiting.counts();
     }
 
-    // ---- lifecycle
+    /** The bytes of pending calls from which further callers should be blocked, or {@link Long#MAX_VALUE} [R8]. Any thread. */
+public long backlogLimit() { return completer.backlog.limit(); }
+
+/** The longest time that an automatic renewal has recently taken or been waiting, or 0. */
+public long renewalDelayNanos() { return completer.renewalDelay.nanos(now); }
+
+// ---- lifecycle
 
     /**
      * Called when the leader or the connection to it has changed. Sends {@link Request.Open}, and then resends all
@@ -192,6 +198,8 @@ public final class ClientProxy {
     public void onLeaderChange(@Nullable NodeId leader, long epoch, String reason, long nowNanos) {
         now = nowNanos;
         connection.change(leader, reason);
+completer.backlog.publish(connection.canSend());
+completer.renewalDelay.onLeaderChange();
         outOfServiceReason = null;
         writes.resendTimer.reset();
         handshake.resetBackoff();
@@ -313,7 +321,7 @@ public final class ClientProxy {
             }
         } else if (response instanceof Response.Executed executed) {
             completer.releasesFor(executed, now).forEach(release -> submit(release, now));
-            onExecuted(writes.inFlight(executed.session(), executed.sequence()), executed.result(), executed.bodies());
+            onExecuted(writes.onResponse(executed.session(), executed.sequence(), now), executed.result(), executed.bodies());
         } else if (response instanceof Response.Results results) {
             onResults(results.session(), results.first(), results.results());
         } else if (response instanceof Response.Part part) {
@@ -322,9 +330,9 @@ public final class ClientProxy {
                 write.parts.add(part.from(), part.bodies());
             }
         } else if (response instanceof Response.ReadEmpty empty) {
-            onReadEmpty(writes.inFlight(empty.session(), empty.sequence()));
+            onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
         } else if (response instanceof Response.Settled settled) {
-            PendingWrite write = writes.inFlight(settled.session(), settled.sequence());
+            PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
             if (write != null) {
                 completer.fail(
                         write,
@@ -333,7 +341,7 @@ public final class ClientProxy {
                         now);
             }
         } else if (response instanceof Response.Gap gap) {
-            PendingWrite write = writes.inFlight(gap.session(), gap.sequence());
+            PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
             if (write != null && gap.from() <= gap.sequence()) {
                 writes.onGap(write, gap.from(), now);
             }
@@ -346,7 +354,7 @@ public final class ClientProxy {
         } else if (response instanceof Response.Answered answered) {
             PendingRead read = reads.inFlight(answered.read());
             if (read != null) {
-                reads.resendTimer.resetBackoff();
+                reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
                 completer.succeed(
                         read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
             }
@@ -376,7 +384,7 @@ public final class ClientProxy {
         if (outcome instanceof Outcome.Batch batch) {
             onResults(operations.session(), batch.first(), batch.parts());
         } else if (outcome instanceof Outcome.Executed executed) {
-            onExecuted(writes.inFlight(operations.session(), operations.first()), executed.result(), List.of());
+            onExecuted(writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
         }
         flush();
     }
@@ -392,7 +400,7 @@ public final class ClientProxy {
         for (Outcome.Part part : parts) {
             Result result = ((Outcome.Executed) part.outcome()).result();
             for (int i = 0; i < part.count(); i++) {
-                onExecuted(writes.inFlight(session, sequence++), result, List.of());
+                onExecuted(writes.onResponse(session, sequence++, now), result, List.of());
             }
         }
     }
@@ -413,8 +421,8 @@ public final class ClientProxy {
             writes.resendLater(write, now); // parts were lost with a connection; the state has the result [S3]
             return;
         }
-        writes.settle(write);
-        int kept = write.parts.keptCount(bodies);
+        writes.onExecuted(write, bodies, now);
+int kept = write.parts.keptCount(bodies);
         if (kept < bodies.size()
                 && write.action instanceof DeliveryAction.Leasing receive
                 && result instanceof Result.Received received) {
@@ -438,7 +446,7 @@ public final class ClientProxy {
             writes.resendLater(write, now); // [L1] another attempt may have removed an element
             return;
         }
-        writes.settle(write);
+        writes.onExecuted(write, List.of(), now);
         reads.onSequenceClosed(write.sequence, writes.window());
         completeOrWait(write, WaitingCalls.expiredResult(write));
     }
@@ -465,7 +473,7 @@ public final class ClientProxy {
             handshake.onRejected(rejection, now);
             return;
         }
-        PendingWrite write = writes.inFlight(session, sequence);
+        PendingWrite write = writes.onResponse(session, sequence, now);
         if (write == null || write.knownNotExecuted()) {
             return;
         }
@@ -537,6 +545,7 @@ public final class ClientProxy {
 
     /** Runs after every event: sends the requests that may be sent, and reports changes of the waiters. */
     private void flush() {
+completer.backlog.publish(connection.canSend());
         if (connection.canSend()) {
             writes.tick(now, connection.generation());
             sendQueued();
@@ -554,20 +563,28 @@ public final class ClientProxy {
             PendingWrite write = writes.first();
             PendingRead read = reads.first();
             if (read != null && (write == null || read.arrival < write.arrival)) {
-                reads.sendFirst(writes.window());
+                sendOrFail(read);
             } else if (write != null && write.isDone()) {
                 discardCancelled(write);
             } else if (write != null && handshake.isOpen() && writes.admits(write)) {
-                write.sentNanos = now;
-                write.resultBytes = out.previousBytes(write.action);
-                writes.sendFirst(connection.generation());
+                sendOrFail(write);
             } else {
                 return;
             }
         }
     }
 
-    private void sendRead(PendingRead read, long after) {
+    private void sendOrFail(PendingRead read) {
+if (reads.flow.isTooLate(read, now)) { completer.failUnsent(read, now); } else { reads.sendFirst(writes.window(), now); }
+}
+
+private void sendOrFail(PendingWrite write) {
+if (!write.renews && writes.flow.isTooLate(write, now)) { completer.failUnsent(write, now); } else {
+write.resultBytes = out.previousBytes(write.action);
+writes.sendFirst(connection.generation(), now); }
+}
+
+private void sendRead(PendingRead read, long after) {
         if (connection.leader() != null) {
             long millis = Math.max(1, (read.deadline - now) / 1_000_000);
             out.send(new Request.Read(writes.session(), read.id, after, millis, read.query));

@@ -52,6 +52,9 @@ public final class EventLoopClient implements GridClient {
         /** Queues a call of {@link ClientProxy#release}. */
         default void flush() {}
 
+/** See {@link ClientProxy#backlogLimit}. */
+default long backlogLimit() { return Long.MAX_VALUE; }
+
         /** See {@link GridClient#state}. */
         @Nullable
         GridState state();
@@ -163,7 +166,7 @@ public final class EventLoopClient implements GridClient {
         this.nanoTime = nanoTime;
         this.leaseClock = leaseClock;
         this.thread = thread;
-        this.admission = new CallAdmission(maxCalls, maxBytes);
+        this.admission = new CallAdmission(maxCalls, maxBytes, inbox::backlogLimit);
         this.maxCopiesWeight = maxBytes / 2;
         this.warnings = new LoggedWarnings();
         this.selectors = new PublicationSelectors(this);
@@ -354,9 +357,8 @@ public final class EventLoopClient implements GridClient {
     private <T> CompletableFuture<T> submit(PendingCall<T> call, boolean interruptible) {
         call.weight = call.bytes() + (call instanceof PendingWrite write ? copiesWeight(write.action) : 0);
         try {
-            long maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
-                    ? 0
-                    : call.definiteDeadline() - nanoTime.getAsLong();
+            LongSupplier maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
+                    ? CallAdmission.NO_WAIT : () -> call.definiteDeadline() - nanoTime.getAsLong();
             admission.admit(call, maxWaitNanos, interruptible);
         } catch (OverloadedException e) {
             return CompletableFuture.failedFuture(e);

@@ -14,6 +14,10 @@ public final class PendingRead extends PendingCall<GridClient.ReadResult> {
     private final long bytes;
 
     boolean sent;
+
+/** Whether it was resent after a rejection or an outage. */
+boolean retried;
+
     /** Whether the leader has rejected it, so that it must be resent. */
     boolean needsResend;
     /** The value of {@code after} in the last request. */

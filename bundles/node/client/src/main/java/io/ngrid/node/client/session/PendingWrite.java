@@ -31,8 +31,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     Phase phase = Phase.QUEUED;
     long sequence;
-    /** When it was first sent with the current sequence. */
-    long sentNanos;
+    
     /** The expected size of its result while it is in flight. */
     long resultBytes;
 
@@ -132,7 +131,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         if (refusal != null) { // only a receive gets the stored result without its expired leases [Q9]
             return action instanceof DeliveryAction.Leasing receive
                     ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())
-                    : new QueueAction.Poll("", 0);
+                    : Request.Write.PROBE;
         }
         return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
     }
@@ -150,7 +149,10 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         return action instanceof DeliveryAction.Leasing ? Math.max(0, sentNanos - startNanos) : 0;
     }
 
-    boolean waits() {
+    /** Whether its result can have elements. */
+boolean consumes() { return action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll; }
+
+boolean waits() {
         return waitNanos > 0;
     }
 

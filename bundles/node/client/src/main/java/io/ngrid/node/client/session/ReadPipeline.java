@@ -22,10 +22,12 @@ final class ReadPipeline {
     private final TreeMap<Long, PendingRead> queue = new TreeMap<>();
     private final TreeMap<Long, PendingRead> inFlight = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
+final CallWindow flow;
     private long bytes; // of the reads in flight
     private long queuedBytes;
 
-    ReadPipeline(long maxBytes, Sender sender) {
+    ReadPipeline(long maxBytes, FlowLimits flowLimits, Sender sender) {
+this.flow = new CallWindow(flowLimits, maxBytes);
         this.maxBytes = maxBytes;
         this.sender = sender;
     }
@@ -33,6 +35,7 @@ final class ReadPipeline {
     void clear() {
         queue.clear();
         inFlight.clear();
+flow.releaseAll();
         queuedBytes = 0;
         bytes = 0;
     }
@@ -52,7 +55,7 @@ final class ReadPipeline {
 
     /** Whether another read may be sent. One that exceeds the byte limit is sent alone. */
     private boolean admits(PendingRead read) {
-        return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
+        return inFlight.size() < MAX_IN_FLIGHT && flow.room() > 0 && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
     }
 
     int queuedCount() {
@@ -72,11 +75,12 @@ final class ReadPipeline {
         return inFlight.get(number);
     }
 
-    void sendFirst(SequenceWindow window) {
+    void sendFirst(SequenceWindow window, long now) {
         PendingRead read = queue.pollFirstEntry().getValue();
         queuedBytes -= read.bytes();
         read.sent = true;
         inFlight.put(read.id, read);
+flow.charge(read, flow.expectedAnswerBytes(), now);
         bytes += read.bytes();
         send(read, window);
     }
@@ -87,13 +91,21 @@ final class ReadPipeline {
             throw new IllegalStateException("read " + read.id + " is not tracked, sent=" + read.sent);
         }
         if (read.sent) {
+flow.release(read);
             bytes -= read.bytes();
         } else {
             queuedBytes -= read.bytes();
         }
     }
 
-    void onRejected(PendingRead read, Rejection rejection, long now) {
+    void onAnswered(PendingRead read, long answerBytes, long now) {
+resendTimer.resetBackoff();
+flow.recordAnswer(answerBytes);
+if (!read.retried) { flow.onAnswered(read, now); }
+}
+
+void onRejected(PendingRead read, Rejection rejection, long now) {
+read.retried = true;
         read.rejection = rejection;
         read.needsResend = true;
         resendTimer.scheduleAfterBackoff(now);
@@ -102,7 +114,10 @@ final class ReadPipeline {
     /** Resends all reads in flight, after a change of leader, connection or session. */
     void resendAll(SequenceWindow window) {
         resendTimer.reset();
-        new ArrayList<>(inFlight.values()).forEach(read -> send(read, window));
+        for (PendingRead read : new ArrayList<>(inFlight.values())) {
+read.retried = true;
+send(read, window);
+}
     }
 
     void tick(SequenceWindow window, long now) {

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class SequenceWindow {
     static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
 
-    private final SizeLimits limits;
+    /** The sequences that only automatic renewals may use [R8]. */
+static final int RESERVED_OPERATIONS = 32;
+
+private final SizeLimits limits;
 
     /** A ring buffer indexed by sequence. The slot of a settled sequence is null. */
     private final @Nullable PendingWrite[] inFlight = new PendingWrite[MAX_OPERATIONS];
@@ -21,6 +24,7 @@ final class SequenceWindow {
     private int size;
     private long bytes;
     private long resultBytes;
+private long renewalBytes;
 
     /** Cached, because every request includes the list. */
     private @Nullable List<Long> closed;
@@ -34,14 +38,17 @@ final class SequenceWindow {
     }
 
     /**
-     * Whether another write may be sent. One that exceeds the byte limit is sent alone. A write that the leader would defer for the size of
-     * earlier results waits without a sequence, so that the renewals of locks can overtake it [R7].
-     */
-    boolean admits(PendingWrite write) {
-        return next - floor < MAX_OPERATIONS
-                && (size == 0 || bytes + write.bytes() <= limits.windowBytes())
-                && resultBytes < limits.rememberedBytes();
-    }
+ * Whether another write may be sent. One that exceeds the byte limit is sent alone. A write that the leader would defer for the size of
+ * earlier results waits without a sequence, so that renewals can overtake it [R7].
+ */
+boolean admits(PendingWrite write) {
+return next - floor < MAX_OPERATIONS - (write.renews ? 0 : RESERVED_OPERATIONS)
+&& (bytes == renewalBytes && !write.renews || bytes + write.bytes() <= limits.windowBytes() || hasReserveFor(write))
+&& resultBytes < limits.rememberedBytes();
+}
+
+/** Whether a write is a renewal that may exceed the byte limits. */
+boolean hasReserveFor(PendingWrite write) { return write.renews && renewalBytes < limits.renewalBytes(); }
 
     void add(PendingWrite write) {
         if (!admits(write)) {
@@ -53,6 +60,7 @@ final class SequenceWindow {
         size++;
         bytes += write.bytes();
         resultBytes += write.resultBytes;
+renewalBytes += write.renews ? write.bytes() : 0;
     }
 
     @Nullable
@@ -81,6 +89,7 @@ final class SequenceWindow {
         size--;
         bytes -= write.bytes();
         resultBytes -= write.resultBytes;
+renewalBytes -= write.renews ? write.bytes() : 0;
         closed = null;
         while (floor < next && get(floor) == null) {
             floor++;

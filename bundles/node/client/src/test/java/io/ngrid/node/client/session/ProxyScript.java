@@ -35,7 +35,7 @@ final class ProxyScript implements ClientProxy.Out {
     private int sessions = 1;
     private long now = START;
     private long epoch;
-    final ClientProxy proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, this, START);
+    final ClientProxy proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), 0, 0), this, START);
 
     static UUID session(int number) {
         return new UUID(0, number);

@@ -31,7 +31,7 @@ final class AnswerBacklog {
 
     /** Counts an answer, and returns the task to run when the send buffer has accepted it. */
     Runnable add(Member node, Answer answer) {
-        long bytes = sizeOf(answer);
+        long bytes = answer.valueBytes();
         if (bytes < limits.largeResultBytes()) {
             return NOT_COUNTED;
         }
@@ -50,11 +50,5 @@ final class AnswerBacklog {
         unsentBytes.remove(node);
     }
 
-    private static long sizeOf(Answer answer) {
-        if (answer instanceof Answer.Page page) {
-            return Action.totalBytes(page.keys()) + Action.totalBytes(page.values());
-        }
-        byte[] value = answer instanceof Answer.Value found ? found.value() : null;
-        return value == null ? 0 : value.length;
-    }
+    
 }

@@ -20,7 +20,7 @@ final class LinearizableReads {
 
     /** Completes a poll that was served as a read. */
     interface PollHandler {
-        void completePoll(Member from, Request.Write poll, SessionWrites session);
+        void completePoll(Member from, Request.Write poll, SessionWrites session, long round);
     }
 
     /** A proxy resends a read with the same ID, possibly in another session. */
@@ -36,6 +36,7 @@ final class LinearizableReads {
     private final Map<ReadId, Long> numbers = new HashMap<>();
     private long lastNumber;
     private long lastRequestedNumber;
+private long nextRound;
     /** Reads that are confirmed on arrival [L4] have negative numbers, so that no round includes them. */
     private long lastConfirmedNumber;
 
@@ -55,6 +56,7 @@ final class LinearizableReads {
     /** Adds a read. It replaces an earlier attempt of the same read. */
     void add(LeaderRead pending) {
         boolean isConfirmed = pending.index >= 0;
+pending.round = nextRound;
         pending.number = isConfirmed ? --lastConfirmedNumber : ++lastNumber;
         (isConfirmed ? confirmed : unconfirmed).put(pending.number, pending);
         if (pending.request instanceof Request.Read read) {
@@ -66,7 +68,10 @@ final class LinearizableReads {
         }
     }
 
-    boolean needsConfirmation() {
+    /** The number of the first round that can confirm a request which arrives now. */
+long nextRound() { return nextRound; }
+
+boolean needsConfirmation() {
         return lastNumber > lastRequestedNumber;
     }
 
@@ -74,6 +79,7 @@ final class LinearizableReads {
     void requestConfirmation() {
         long first = lastRequestedNumber + 1;
         lastRequestedNumber = lastNumber;
+nextRound++;
         log.confirmReads(first, lastRequestedNumber);
     }
 
@@ -110,7 +116,7 @@ final class LinearizableReads {
         if (pending.request instanceof Request.Write poll && pending.session != null) {
             if (pending.session.isLastProposalApplied(state.appliedIndex())) {
                 removeNumber(pending.number);
-                pollHandler.completePoll(pending.from, poll, pending.session);
+                pollHandler.completePoll(pending.from, poll, pending.session, pending.round);
             }
         } else if (pending.request instanceof Request.Read read
                 && !pending.answered

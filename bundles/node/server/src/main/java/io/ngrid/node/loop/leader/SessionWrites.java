@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * proposed, and later writes are held until that read completes.
  */
 final class SessionWrites {
-    record Held(Member from, Request.Write write) {}
+    /** @param round the first round of confirmation that began after it arrived */
+record Held(Member from, Request.Write write, long round) {}
 
     /** Writes that follow the poll which is being read. */
     final Deque<Held> held = new ArrayDeque<>();

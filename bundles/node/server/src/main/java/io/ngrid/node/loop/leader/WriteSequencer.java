@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
@@ -66,9 +67,9 @@ final class WriteSequencer {
             session.readUpTo = write.sequence() - 1;
         }
         if (session.reading) {
-            session.held.add(new SessionWrites.Held(from, write));
+            session.held.add(new SessionWrites.Held(from, write, reads.nextRound()));
         } else {
-            admit(from, write, session, state);
+            admit(from, write, session, state, false);
         }
     }
 
@@ -192,8 +193,12 @@ final class WriteSequencer {
         return session;
     }
 
-    /** Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1]. */
-    private void admit(Member from, Request.Write write, SessionWrites session, GridState state) {
+    /**
+ * Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1].
+ *
+ * @param confirmed whether a round that began after the write arrived has confirmed this leader, and the state has its read index
+ */
+private void admit(Member from, Request.Write write, SessionWrites session, GridState state, boolean confirmed) {
         boolean settled = write.resent() && state.isSettled(write.session(), write.sequence());
         WriteCost cost = WriteCost.of(state, write.action());
         Rejection rejection = check(state, write.action(), cost, settled);
@@ -204,8 +209,9 @@ final class WriteSequencer {
                 && looksEmpty(write.action(), state)
                 && !wakes.isEarly(write.wake())
                 && !session.wouldStallHeld(state.appliedIndex())) {
-            session.reading = true;
-            reads.add(LeaderRead.ofPoll(from, write, session));
+            if (confirmed && session.isLastProposalApplied(state.appliedIndex())) { answerPoll(from, write, session, state); } else {
+session.reading = true;
+            reads.add(LeaderRead.ofPoll(from, write, session)); }
         } else {
             propose(from, write, session, cost, state);
         }
@@ -225,13 +231,14 @@ final class WriteSequencer {
             reject(from, write, RememberedResults.FULL);
             return;
         }
-        Command command = new Command.Execute(
+        // The state returns the stored result for any action, except that it filters the result of a receive [S3] [Q9].
+boolean omitsBody = write.resent() && write.action().bytes() > Request.OVERHEAD_BYTES && !(write.action() instanceof DeliveryAction.Leasing) && state.isSettled(write.session(), write.sequence());
+Command command = new Command.Execute(
                 write.session(),
                 write.sequence(),
                 write.floor(),
                 write.closed(),
-                List.copyOf(session.readEmpty),
-                write.action());
+                List.copyOf(session.readEmpty), omitsBody ? Request.Write.PROBE : write.action());
         wakes.proposed(write.wake(), write.action(), state);
         session.lastProposal = new Proposal(
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
@@ -242,9 +249,17 @@ final class WriteSequencer {
         wakes.offered(session.lastProposal, write.action(), 1, state);
     }
 
-    /** Finishes a poll whose read is confirmed, and then processes the writes that were held for it. */
-    void completePoll(Member from, Request.Write poll, SessionWrites session, GridState state) {
-        session.reading = false;
+    /** Finishes a poll that a round has confirmed, and then processes the writes that were held for it. Polls among them share that round. */
+void completePoll(Member from, Request.Write poll, SessionWrites session, long round, GridState state) {
+session.reading = false;
+answerPoll(from, poll, session, state);
+while (!session.reading && !session.held.isEmpty()) {
+SessionWrites.Held next = session.held.remove();
+admit(next.from(), next.write(), session, state, next.round() <= round);
+}
+}
+
+private void answerPoll(Member from, Request.Write poll, SessionWrites session, GridState state) {
         boolean inOrder = state.sessionOwner(poll.session()) != null
                 && SessionWrites.areSettled(state, poll.session(), session.readUpTo + 1, poll.sequence() - 1);
         Rejection noQuorum = admission.checkQuorum();
@@ -259,12 +274,7 @@ final class WriteSequencer {
             reject(from, poll, noQuorum);
         } else {
             // An element has arrived, or the state machine must check or close the earlier sequences [S1].
-            propose(from, poll, session, WriteCost.of(state, poll.action()), state);
-        }
-        while (!session.reading && !session.held.isEmpty()) {
-            SessionWrites.Held next = session.held.remove();
-            admit(next.from(), next.write(), session, state);
-        }
+            propose(from, poll, session, WriteCost.of(state, poll.action()), state); }
     }
 
     void applied(GridState state) {

@@ -1,0 +1,110 @@
+package io.ngrid.spi;
+
+/**
+ * Limits the bytes in flight to what completes within a target delay [R8]. Pure, and not thread-safe.
+ *
+ * <p>The bytes that completed while an item was in flight, divided by its latency, are a sample of the rate. A late item sets the limit from
+ * that rate. A timely one only raises it, because the sender may have had too little to send.
+ */
+public final class AdaptiveWindow {
+    private static final long QUEUE_NANOS = 100_000_000;
+
+    /** A connection's window can double this often from its minimum. */
+    private static final int DOUBLINGS = 7;
+
+    private final long minBytes;
+    private final long initialBytes;
+    private final long maxBytes;
+    private final long minTargetNanos;
+    private final long maxTargetNanos;
+    private long limit;
+    private long completedBytes;
+
+    /** The latency without a queue. */
+    private long baseNanos;
+
+    /** Items from this mark on were sent while the window was at its minimum. */
+    private long minimalFrom;
+
+    private AdaptiveWindow(long minBytes, long initialBytes, long maxBytes, long minTargetNanos, long maxTargetNanos) {
+        this.minBytes = minBytes;
+        this.initialBytes = initialBytes;
+        this.maxBytes = maxBytes;
+        this.minTargetNanos = minTargetNanos;
+        this.maxTargetNanos = maxTargetNanos;
+        this.limit = initialBytes;
+    }
+
+    /**
+     * Creates the window of a connection. Its target is twice the latency without a queue, plus 100 ms.
+     *
+     * @param minBytes the initial and lowest limit
+     * @param maxBytes the highest limit
+     * @param maxTargetNanos the highest target, which is needed because the queues of other senders look like latency
+     * @return the window
+     */
+    public static AdaptiveWindow ofConnection(long minBytes, long maxBytes, long maxTargetNanos) {
+        return new AdaptiveWindow(minBytes, minBytes, maxBytes, QUEUE_NANOS, maxTargetNanos);
+    }
+
+    /**
+     * Creates a window with a fixed target, and without bounds.
+     *
+     * @param initialBytes the limit before the first sample
+     * @param targetNanos the target
+     * @return the window
+     */
+    public static AdaptiveWindow withTarget(long initialBytes, long targetNanos) {
+        return new AdaptiveWindow(1, initialBytes, Long.MAX_VALUE, targetNanos, targetNanos);
+    }
+
+    /**
+     * The current limit. An item of any size may be sent while fewer bytes are in flight.
+     *
+     * @return a positive number of bytes
+     */
+    public long limit() {
+        return limit;
+    }
+
+    /**
+     * Marks the sending of an item.
+     *
+     * @return the argument for {@link #onCompleted}
+     */
+    public long mark() {
+        return completedBytes;
+    }
+
+    /**
+     * Adapts the limit to an item that has completed.
+     *
+     * @param bytes its size
+     * @param mark the mark from when it was sent
+     * @param latencyNanos the time since then
+     */
+    public void onCompleted(long bytes, long mark, long latencyNanos) {
+        completedBytes += bytes;
+        if (limit > Math.max(minBytes, bytes)) {
+            minimalFrom = completedBytes;
+        }
+        // The base rises only if this sender had no queue, or the window would grow with its own delay.
+        if (latencyNanos < baseNanos || mark >= minimalFrom) {
+            baseNanos = latencyNanos;
+        }
+        long targetNanos = targetNanos();
+        long inFlight = completedBytes - mark;
+        long next = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
+        if (latencyNanos <= targetNanos) { // a short burst can pass much faster than a link's sustained rate
+            next = Math.max(limit, Math.min(next, Math.max(initialBytes, 2 * inFlight)));
+        }
+        limit = Math.max(minBytes, Math.min(next, maxBytes));
+    }
+
+    /** The highest target falls as the window grows, so that senders that share a queue converge to equal windows. */
+    private long targetNanos() {
+        int doublings = Math.min(DOUBLINGS, Long.numberOfLeadingZeros(minBytes) - Long.numberOfLeadingZeros(limit));
+        long highest = maxTargetNanos - maxTargetNanos / 20 * doublings;
+        return Math.max(minTargetNanos, Math.min(2 * baseNanos + minTargetNanos, highest));
+    }
+}

@@ -1,0 +1,96 @@
+package io.ngrid.simulation;
+
+import java.util.SplittableRandom;
+
+/**
+ * The parameters of a {@link LoadSimulation}.
+ *
+ * @param callingNodes how many nodes make calls, counted from the lowest ID; 0 if only the highest ID does
+ * @param portRate bytes per second in each direction of each node's port
+ * @param diskRate bytes per second of each disk
+ * @param factor the offered load, as a multiple of what callers that limit themselves complete
+ * @param blocks whether the callers can be blocked, unlike callback threads
+ */
+record LoadPlan(
+        long seed,
+        int nodes,
+        int callingNodes,
+        Calls calls,
+        int elementBytes,
+        long portRate,
+        long diskRate,
+        long fsyncNanos,
+        long delayNanos,
+        double factor,
+        boolean blocks,
+        Disturbance disturbance) {
+    static final long ELECTION_TIMEOUT = SimulatedCluster.SECOND;
+    private static final long MILLI = 1_000_000;
+
+    enum Calls {
+        OFFERS,
+        GETS,
+        POLLS
+    }
+
+    /** The fault that occurs while the load continues. */
+    enum Disturbance {
+        NONE,
+        FOLLOWERS_PAUSE,
+        CONNECTIONS_BREAK,
+        LEADER_IS_KILLED,
+        LEADER_HANGS,
+        LEADER_CANNOT_SEND,
+        LEADER_CANNOT_RECEIVE,
+        ONE_LINK_BREAKS
+    }
+
+    static boolean isLoadSeed(long seed) {
+        return seed > Plan.LAST_SEED_WITHOUT_BANDWIDTH && seed % 4 == 0;
+    }
+
+    /** Rates are low, because the cost of a run is proportional to the bytes that it transfers. For that reason, polls end before the fault. */
+    static LoadPlan of(long seed) {
+        SplittableRandom random = new SplittableRandom(seed * 0x9e3779b97f4a7c15L + 2);
+        int nodes = (int) Plan.pick(random, 3, 3, 3, 5, 7);
+        Calls calls = Calls.values()[(int) Plan.pick(random, 0, 0, 0, 0, 0, 1, 1, 2)];
+        boolean slowDisks = calls == Calls.OFFERS && random.nextInt(4) == 0;
+        return new LoadPlan(
+                seed,
+                nodes,
+                (int) (calls == Calls.OFFERS ? Plan.pick(random, 0, 1, nodes) : Plan.pick(random, 1, 2)),
+                calls,
+                (int) Plan.pick(random, 4 << 10, 20_000, 64 << 10, 64 << 10, 300_000, 1 << 20),
+                slowDisks ? Bandwidth.UNLIMITED : (nodes == 3 || calls != Calls.OFFERS ? 10 : Plan.pick(random, 10, 20)) * Bandwidth.MEGABIT,
+                slowDisks ? 2 << 20 : Bandwidth.UNLIMITED,
+                Plan.pick(random, 1, 1, 10, 40) * MILLI,
+                Plan.pick(random, 1, 1, 5, 30) * MILLI,
+                Plan.pick(random, 6, 15, 30, 100, 100) / 10.0,
+                random.nextBoolean(),
+                calls == Calls.POLLS ? Disturbance.NONE : Disturbance.values()[1 + random.nextInt(Disturbance.values().length - 1)]);
+    }
+
+    int callers() {
+        return Math.max(1, callingNodes);
+    }
+
+    /** The time in which the leader stores and sends all copies of some bytes. A disk writes them to the log and to a checkpoint. */
+    long transferNanos(long bytes) {
+        long copies = calls == Calls.OFFERS ? nodes - 1 : 1;
+        return bytes * SimulatedCluster.SECOND * copies / portRate + 2 * bytes * SimulatedCluster.SECOND / diskRate;
+    }
+
+    /** The longest delay of a renewal that the manual allows for [R8]. */
+    long renewalDelayNanos() {
+        return 2 * ELECTION_TIMEOUT + (callers() + 2) * transferNanos(Math.max(elementBytes, 64 << 10));
+    }
+
+    long operationTimeoutNanos() {
+        return 2 * renewalDelayNanos();
+    }
+
+    /** The duration of a measurement, in which each caller completes several calls. */
+    long periodNanos() {
+        return Math.max(5 * SimulatedCluster.SECOND, (3 + 2 * callers()) * transferNanos(elementBytes));
+    }
+}

@@ -1,0 +1,227 @@
+package io.ngrid.simulation;
+
+import static io.ngrid.simulation.LoadPlan.ELECTION_TIMEOUT;
+import static io.ngrid.simulation.SimulatedCluster.SECOND;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.testkit.Loss;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run on slow ports or disks, which checks progress while the load continues [R8]. It measures callers that limit themselves, offers a
+ * multiple of their rate, and then injects one fault.
+ */
+final class LoadSimulation {
+    private static final double MIN_GOODPUT = 0.8;
+    private static final int CONTROL_BYTES = 512 << 10;
+    private static final long PAUSE_NANOS = 3 * SECOND;
+
+    private final LoadPlan plan;
+    private final SimulatedCluster cluster;
+    private final SimulatedNode leader;
+    private final List<LoadCaller> callers = new ArrayList<>();
+    private final List<SimulatedNode> healthy;
+
+    private LoadSimulation(LoadPlan plan, Components components, @Nullable Consumer<String> listener) {
+        this.plan = plan;
+        cluster = new SimulatedCluster(
+                plan.nodes(), 0, plan.seed(), Duration.ofNanos(ELECTION_TIMEOUT), 32 << 20, components, listener);
+        cluster.template().operationTimeout(Duration.ofNanos(plan.operationTimeoutNanos()));
+        for (int i = 0; i < plan.nodes(); i++) {
+            SimulatedNode.Machine machine = new SimulatedNode.Machine();
+            machine.segmentBytes = 4 << 20;
+            cluster.add(machine, plan.delayNanos() / 2, plan.delayNanos());
+        }
+        leader = cluster.node(plan.nodes());
+        healthy = new ArrayList<>(cluster.nodes());
+    }
+
+    static Simulation.Outcome run(LoadPlan plan, Components components, @Nullable Consumer<String> listener) {
+        LoadSimulation simulation = new LoadSimulation(plan, components, listener);
+        try {
+            simulation.run();
+            return simulation.outcome(null);
+        } catch (Violation e) {
+            return simulation.outcome(e);
+        }
+    }
+
+    private void run() {
+        cluster.trace().note(plan.toString());
+        form();
+        List<LoadLock> shortLeases = lockOnEachNode(plan.renewalDelayNanos());
+        List<LoadLock> longLeases = lockOnEachNode(recoveryNanos());
+        limitMachines();
+        long epoch = epoch();
+
+        callers.forEach(caller -> caller.limitTo(Math.max(1, CONTROL_BYTES / plan.callers() / plan.elementBytes())));
+        cluster.time().runFor(plan.renewalDelayNanos());
+        long control = measure("control");
+        require(control > 0, "[R8]", "callers that limit themselves complete nothing");
+
+        callers.forEach(caller -> caller.offer(plan.factor() * control * SECOND / plan.periodNanos() / callers.size()));
+        cluster.time().runFor(2 * plan.operationTimeoutNanos());
+        long refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0);
+        checkSteadyLoad("before the fault", control, epoch, shortLeases);
+        refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0) - refused;
+        require(refused == 0, "[R8]", refused + " calls fail although their callers can be blocked");
+
+        if (plan.disturbance() != LoadPlan.Disturbance.NONE) {
+            disturb();
+            cluster.time().runFor(recoveryNanos());
+            // One election replaces the leader, and a second one can return leadership to the highest ID.
+            require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
+            checkSteadyLoad("after the fault", control, epoch(), longLeases);
+        }
+    }
+
+    /** The buffers must drain before a fault is noticed, and the calls in flight are sent again. */
+    private long recoveryNanos() {
+        return 6 * ELECTION_TIMEOUT + 2 * plan.renewalDelayNanos();
+    }
+
+    private void form() {
+        cluster.startAll();
+        cluster.time().runUntil(leader::isLeader, 20 * SECOND);
+        long capacity = plan.calls() == LoadPlan.Calls.POLLS ? Long.MAX_VALUE : 2;
+        write(new CatalogAction.CreateQueue(
+                new QueueSettings(LoadCaller.QUEUE, "bytes", List.of(), capacity, FullPolicy.DROP_OLDEST)));
+        byte[] element = new byte[plan.elementBytes()];
+        if (plan.calls() == LoadPlan.Calls.GETS) {
+            write(new CatalogAction.CreateMap(MapSettings.of(LoadCaller.MAP, "bytes", "bytes")));
+            write(new MapAction.Put(LoadCaller.MAP, LoadCaller.KEY, element, MapAction.Condition.ALWAYS, 0));
+        } else if (plan.calls() == LoadPlan.Calls.POLLS) {
+            fillQueue(element);
+        }
+        (plan.callingNodes() == 0 ? List.of(leader) : cluster.nodes().subList(0, plan.callingNodes()))
+                .forEach(node -> callers.add(new LoadCaller(cluster, plan, node)));
+    }
+
+    /** Offers as much as the leader's port can deliver before the fault. */
+    private void fillQueue(byte[] element) {
+        List<byte[]> batch = Collections.nCopies(Math.max(1, CONTROL_BYTES / element.length), element);
+        long nanos = 3 * plan.operationTimeoutNanos() + 2 * plan.periodNanos();
+        for (; nanos > 0; nanos -= plan.transferNanos((long) batch.size() * element.length)) {
+            write(new QueueAction.Offer(LoadCaller.QUEUE, batch));
+        }
+    }
+
+    private void write(Action action) {
+        cluster.await(leader.client().write(action, 20 * SECOND));
+    }
+
+    /** Takes the shortest leases that must survive a delay [Q29]. */
+    private List<LoadLock> lockOnEachNode(long delayNanos) {
+        return cluster.nodes().stream()
+                .map(node -> new LoadLock(cluster, node, delayNanos * 5 / 3))
+                .toList();
+    }
+
+    private void limitMachines() {
+        cluster.network().limitPorts(plan.portRate());
+        for (SimulatedNode node : cluster.nodes()) {
+            node.machine().setFsyncLatency(plan.fsyncNanos());
+            node.machine().diskRate = plan.diskRate();
+        }
+    }
+
+    private void checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
+        long unknown = sum(caller -> caller.unknown);
+        long completed = measure(phase);
+        unknown = sum(caller -> caller.unknown) - unknown;
+        require(epoch() == epoch, "[E8]", "the load has caused " + (epoch() - epoch) + " epochs " + phase);
+        // Each caller's last call may complete just after the measurement.
+        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control - callers.size();
+        require(completed >= expected, "[R8]", completed + " calls complete " + phase + ", and " + control + " in the control");
+        require(unknown == 0, "[R8]", unknown + " calls have an unknown outcome " + phase);
+        for (LoadLock lock : locks) {
+            require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
+        }
+    }
+
+    private long measure(String phase) {
+        long before = sum(caller -> caller.completed);
+        cluster.time().runFor(plan.periodNanos());
+        long completed = sum(caller -> caller.completed) - before;
+        cluster.trace().note("load " + phase + ": completed=" + completed + " unknown=" + sum(caller -> caller.unknown)
+                + " notExecuted=" + sum(caller -> caller.notExecuted));
+        return completed;
+    }
+
+    private void disturb() {
+        cluster.trace().note(plan.disturbance().toString());
+        VirtualNetwork network = cluster.network();
+        List<SimulatedNode> followers = cluster.nodes().subList(0, plan.nodes() - 1);
+        switch (plan.disturbance()) {
+            case NONE -> {}
+            case FOLLOWERS_PAUSE -> {
+                followers.forEach(SimulatedNode::pause);
+                cluster.time().runFor(PAUSE_NANOS);
+                followers.forEach(SimulatedNode::resume);
+            }
+            case CONNECTIONS_BREAK -> followers.forEach(node -> network.sever(leader.id(), node.id()));
+            case LEADER_IS_KILLED -> loseLeader(() -> leader.crash(Loss.NONE));
+            case LEADER_HANGS -> loseLeader(leader::pause);
+            case LEADER_CANNOT_SEND -> loseLeader(() -> followers.forEach(node -> network.link(leader.id(), node.id()).cut()));
+            case LEADER_CANNOT_RECEIVE -> loseLeader(() -> followers.forEach(node -> network.link(node.id(), leader.id()).cut()));
+            case ONE_LINK_BREAKS -> {
+                network.link(leader.id(), cluster.node(1).id()).cut();
+                network.link(cluster.node(1).id(), leader.id()).cut();
+            }
+        }
+    }
+
+    /** The leader's load moves to another node, as it would behind a load balancer. */
+    private void loseLeader(Runnable fault) {
+        fault.run();
+        healthy.remove(leader);
+        callers.stream().filter(caller -> caller.node == leader).forEach(caller -> caller.moveTo(cluster.node(plan.nodes() - 1)));
+    }
+
+    private long epoch() {
+        return healthy.stream()
+                .mapToLong(node -> Objects.requireNonNull(node.status()).epoch())
+                .max()
+                .orElseThrow();
+    }
+
+    private long sum(ToLongFunction<LoadCaller> count) {
+        return callers.stream().mapToLong(count).sum();
+    }
+
+    private void require(boolean condition, String rule, String message) {
+        cluster.monitor().require(condition, rule, () -> message + "; " + plan);
+        cluster.monitor().check();
+    }
+
+    private Simulation.Outcome outcome(@Nullable Violation violation) {
+        long answered = sum(caller -> caller.completed + caller.notExecuted);
+        return new Simulation.Outcome(
+                plan.seed(),
+                cluster.time().now(),
+                1,
+                answered + sum(caller -> caller.unknown),
+                answered,
+                ElectionStats.Sample.NONE,
+                Set.of(),
+                Set.of(),
+                cluster.trace().digest(),
+                violation == null ? null : violation.rule(),
+                violation == null ? null : violation.getMessage(),
+                violation == null ? List.of() : cluster.trace().last());
+    }
+}
