@@ -94,11 +94,11 @@ public final class AdaptiveWindow {
         }
         long targetNanos = targetNanos();
         long inFlight = completedBytes - mark;
-        long next = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
-        if (latencyNanos <= targetNanos) { // a short burst can pass much faster than a link's sustained rate
-            next = Math.max(limit, Math.min(next, Math.max(initialBytes, 2 * inFlight)));
-        }
-        limit = Math.max(minBytes, Math.min(next, maxBytes));
+        long sustainable = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
+// Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
+long next = Math.min(sustainable, Math.max(initialBytes, Math.min(limit + bytes, 2 * inFlight)));
+if (latencyNanos <= targetNanos) { next = Math.max(limit, next); }
+limit = Math.max(minBytes, Math.min(next, maxBytes));
     }
 
     /** The highest target falls as the window grows, so that senders that share a queue converge to equal windows. */

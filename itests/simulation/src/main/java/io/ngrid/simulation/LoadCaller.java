@@ -64,6 +64,7 @@ pending--;
                     completed++;
                 } else if (error instanceof OutcomeUnknownException) {
                     unknown++;
+cluster.trace().note(node + ": " + error.getMessage());
                 } else {
                     notExecuted++;
                 }

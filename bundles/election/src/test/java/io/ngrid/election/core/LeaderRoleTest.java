@@ -257,7 +257,7 @@ class LeaderRoleTest {
     }
 
     @Test
-    void echoOfOldRoundDoesNotExtendLeadership() {
+    void lateEchoCountsOnlyWhileItsSenderFollows() {
         CoreFixture node = new CoreFixture().becomeLeader();
         long round = node.core.nextRound();
         node.handle(new ElectionEvent.RoundRequested());
@@ -267,6 +267,9 @@ class LeaderRoleTest {
         assertThat(echoes(node.receive(echo(6, round, 6), member(1)))).hasSize(1);
         node.now += 1;
         node.handle(new ElectionEvent.Tick());
+assertThat(node.core.view().role()).isEqualTo(Role.LEADER);
+
+node.receive(CoreFixture.leaderlessHeartbeat(1, 6, LOG), member(1));
 
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
     }

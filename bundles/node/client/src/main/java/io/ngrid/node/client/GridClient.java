@@ -58,7 +58,10 @@ public interface GridClient {
     /** Sends the writes that wait for the next call. */
     default void flush() {}
 
-    /** Whether a few small calls would be admitted without waiting [R7]. */
+    /** The bytes of pending calls from which the current thread would be blocked, or {@link Long#MAX_VALUE} [R8]. */
+default long backlogLimit() { return Long.MAX_VALUE; }
+
+/** Whether a few small calls would be admitted without waiting [R7]. */
     default boolean hasCapacity() {
         return false;
     }

@@ -1,5 +1,7 @@
 package io.ngrid.node.client;
 
+import java.util.concurrent.TimeUnit;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Names;
@@ -93,7 +95,7 @@ final class LazyCreation {
         if (created && (client.changedIndex() > checkedIndex || classes.conflictsLocally())) {
             revalidate();
         }
-        if (created || isCreatedLocally()) {
+        if (created || isCreatedLocally() || awaitIfBacklogged()) {
             operation.send(() -> recreate(operation));
         } else {
             drain.await();
@@ -102,7 +104,22 @@ final class LazyCreation {
         }
     }
 
-    /** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
+    /**
+ * Blocks a caller as the node's admission would, because the queued operations later bypass it [R8]. An interrupt ends the wait.
+ *
+ * @return whether the creation has succeeded meanwhile
+ */
+private synchronized boolean awaitIfBacklogged() {
+long deadline = System.nanoTime() + timeoutNanos;
+try {
+while (proposed && queuedBytes + queued.size() * Request.OVERHEAD_BYTES >= client.backlogLimit() && deadline - System.nanoTime() > 0) {
+TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+}
+} catch (InterruptedException e) { Thread.currentThread().interrupt(); }
+return created;
+}
+
+/** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
     private synchronized void revalidate() {
         checkedIndex = client.changedIndex();
         created = classes.isRecordedLocally();
@@ -325,6 +342,7 @@ final class LazyCreation {
                 if (next == null) {
                     proposed = false;
                     created = true; // only now may new operations bypass the queue
+notifyAll();
                     return;
                 }
                 queuedBytes -= next.bytes();
@@ -352,6 +370,7 @@ final class LazyCreation {
             queued.clear();
             queuedBytes = 0;
             proposed = false;
+notifyAll();
         }
         OutOfMemory.retry(failAll);
     }

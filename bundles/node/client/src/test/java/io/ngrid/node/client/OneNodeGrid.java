@@ -68,7 +68,7 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-loop"));
     private final ScheduledExecutorService callback =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-callback"));
-    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), 0, 0), this, now());
+    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), Long.MAX_VALUE, 0), this, now());
     private final Deque<Request> requests = new ArrayDeque<>();
     private final Map<List<Long>, byte[]> bodies = new HashMap<>();
     private final Map<String, Integer> interest = new LinkedHashMap<>();

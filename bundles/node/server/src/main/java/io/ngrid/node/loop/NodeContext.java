@@ -1,5 +1,7 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.settings.Backpressure;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
@@ -106,7 +108,7 @@ final class NodeContext implements ProxyLink.Host {
         identity.opened(storage.identity());
         link = new ProxyLink(
                 this,
-                dependencies.limits(), FlowLimits.of(config, dependencies.limits()), connections,
+                dependencies.limits(), FlowLimits.of(config, dependencies.limits(), NodeSettings.BACKPRESSURE.in(config) != Backpressure.FIXED), connections,
                 callback,
                 storage.identity().start());
     }

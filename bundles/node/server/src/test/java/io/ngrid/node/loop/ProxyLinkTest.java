@@ -37,7 +37,7 @@ class ProxyLinkTest {
 
     private final FakeTransport transport = new FakeTransport();
     private final FakeNode node = new FakeNode();
-    private final ProxyLink link = new ProxyLink(node, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), 0, 0), node.connections, new StoppedLane(), 1);
+    private final ProxyLink link = new ProxyLink(node, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), Long.MAX_VALUE, 0), node.connections, new StoppedLane(), 1);
     private final List<Integer> accepted = new ArrayList<>();
 
     ProxyLinkTest() {

@@ -328,6 +328,7 @@ completer.renewalDelay.onLeaderChange();
             PendingWrite write = writes.inFlight(part.session(), part.sequence());
             if (write != null) {
                 write.parts.add(part.from(), part.bodies());
+writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.ReadEmpty empty) {
             onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));

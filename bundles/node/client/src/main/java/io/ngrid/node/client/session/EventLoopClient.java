@@ -238,7 +238,12 @@ default long backlogLimit() { return Long.MAX_VALUE; }
     }
 
     @Override
-    public boolean hasCapacity() {
+    public long backlogLimit() { return mustNotBlock() ? Long.MAX_VALUE : inbox.backlogLimit(); }
+
+private boolean mustNotBlock() { return onCallbackThread() || CallbackExecutor.isCallbackThread(); }
+
+@Override
+public boolean hasCapacity() {
         return admission.hasCapacity() && (callbacks == null || !callbacks.isCongested());
     }
 
@@ -357,7 +362,7 @@ default long backlogLimit() { return Long.MAX_VALUE; }
     private <T> CompletableFuture<T> submit(PendingCall<T> call, boolean interruptible) {
         call.weight = call.bytes() + (call instanceof PendingWrite write ? copiesWeight(write.action) : 0);
         try {
-            LongSupplier maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
+            LongSupplier maxWaitNanos = mustNotBlock()
                     ? CallAdmission.NO_WAIT : () -> call.definiteDeadline() - nanoTime.getAsLong();
             admission.admit(call, maxWaitNanos, interruptible);
         } catch (OverloadedException e) {

@@ -13,11 +13,11 @@ import io.ngrid.spi.replication.ReplicationOptions;
  */
 public record FlowLimits(long minWindowBytes, long maxWindowNanos, long backlogNanos) {
     /** A backlog of a third of the timeout leaves time for an election, and for load from other nodes. */
-    public static FlowLimits of(NGridConfig config, SizeLimits limits) {
+    public static FlowLimits of(NGridConfig config, SizeLimits limits, boolean limitsBacklog) {
         long timeoutNanos = config.operationTimeout().toNanos();
         return new FlowLimits(
                 Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, limits.windowBytes()),
                 Math.min(config.electionTimeout().toNanos(), timeoutNanos / 5),
-                timeoutNanos / 3);
+                limitsBacklog ? timeoutNanos / 3 : 0);
     }
 }

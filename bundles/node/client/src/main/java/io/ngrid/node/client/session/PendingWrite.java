@@ -35,7 +35,10 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     /** The expected size of its result while it is in flight. */
     long resultBytes;
 
-    /** Attempts sent with the current sequence. */
+    /** See {@link ReceiveSizes}. */
+int maxElements = Integer.MAX_VALUE;
+
+/** Attempts sent with the current sequence. */
     int attempts;
     /** How many of those attempts the leader has rejected. */
     int rejectedAttempts;
@@ -133,7 +136,9 @@ public final class PendingWrite extends PendingCall<WriteResult> {
                     ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())
                     : Request.Write.PROBE;
         }
-        return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
+        if (action instanceof DeliveryAction.Receive receive && receive.max() > maxElements) {
+return new DeliveryAction.Receive(receive.queue(), maxElements, receive.leaseNanos(), receive.forClient()); }
+return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
     }
 
     /** Returns the refusal if a result shows that no attempt of a refused write took effect, otherwise null. */

@@ -20,6 +20,7 @@ final class WritePipeline {
     private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
 final CallWindow flow;
+final ReceiveSizes receiveSizes;
     private long queuedBytes;
     private UUID session;
     private SequenceWindow window;
@@ -32,7 +33,8 @@ private long abandonedBytes;
 
 WritePipeline(UUID session, SizeLimits limits, FlowLimits flowLimits, Consumer<Request> out) {
 this.flow = new CallWindow(flowLimits, limits.windowBytes());
-        this.limits = limits;
+        this.receiveSizes = new ReceiveSizes(flowLimits.maxWindowNanos());
+this.limits = limits;
         this.window = new SequenceWindow(limits);
         this.session = session;
         this.out = out;
@@ -100,6 +102,7 @@ return resendCount == 0 && window.admits(first) && (flow.room() > abandonedBytes
         window.add(write);
 flow.charge(write, write.consumes() ? flow.expectedAnswerBytes() : write.resultBytes, now);
         write.phase = PendingWrite.Phase.IN_FLIGHT;
+write.maxElements = receiveSizes.limit(write);
         send(write, connection);
     }
 
@@ -199,7 +202,8 @@ forgetAbandoned();
     /** Settles a write that has a result with these bodies. */
 void onExecuted(PendingWrite write, List<byte[]> bodies, long now) {
 measure(write, now);
-if (write.consumes()) { flow.recordAnswer(Action.totalBytes(bodies)); }
+if (write.consumes()) { flow.recordAnswer(Action.totalBytes(bodies));
+receiveSizes.onReceived(write, bodies.size()); }
 settle(write);
 }
 

@@ -35,7 +35,12 @@ final class ProxyScript implements ClientProxy.Out {
     private int sessions = 1;
     private long now = START;
     private long epoch;
-    final ClientProxy proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), 0, 0), this, START);
+    final ClientProxy proxy;
+
+/** The windows have their maximum size from the start. */
+ProxyScript() { this(new FlowLimits(SizeLimits.DEFAULT.windowBytes(), TIMEOUT * MILLI, 0)); }
+
+ProxyScript(FlowLimits flow) { proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, flow, this, START); }
 
     static UUID session(int number) {
         return new UUID(0, number);
@@ -71,8 +76,9 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite renewLock() {
-        return submit(
-                new PendingWrite(new LockAction.Renew("l", 1, TIMEOUT * MILLI), now, 0, TIMEOUT * MILLI, NO_OWNER));
+        PendingWrite renewal = new PendingWrite(new LockAction.Renew("l", 1, TIMEOUT * MILLI), now, 0, TIMEOUT * MILLI, NO_OWNER);
+renewal.renews = true;
+return submit(renewal);
     }
 
     PendingWrite poll() {

@@ -203,7 +203,7 @@ class LargeResultsTest {
         }
         leader.confirm();
         List<Response> answers = new ArrayList<>(leader.responses());
-        assertThat(answers).hasSize((int) (LIMITS.unsentAnswerBytes() / VALUE.length));
+        assertThat(answers).as("one value exceeds the limit").hasSize(1);
 
         while (leader.hasUndrained()) {
             leader.acceptOne();

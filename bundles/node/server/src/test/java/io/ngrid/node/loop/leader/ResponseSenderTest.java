@@ -38,11 +38,11 @@ class ResponseSenderTest {
     void readsNextPartOnlyAfterPreviousOneWasAccepted() {
         fillAndStall();
         poll(2, ELEMENTS);
-        assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
+        assertThat(leader.bodies.bytesRead).isEqualTo(MIB);
         assertThat(leader.responses()).hasSize(1);
 
         leader.acceptOne();
-        assertThat(leader.bodies.bytesRead).isEqualTo(8 * MIB);
+        assertThat(leader.bodies.bytesRead).isEqualTo(2 * MIB);
     }
 
     @Test
@@ -100,7 +100,7 @@ class ResponseSenderTest {
         poll(2, ELEMENTS);
         leader.connected = false;
         leader.acceptOne();
-        assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
+        assertThat(leader.bodies.bytesRead).isEqualTo(MIB);
     }
 
     @Test
@@ -113,8 +113,8 @@ class ResponseSenderTest {
         leader.disconnect(NODE);
         leader.bodies.bytesRead = 0;
         poll(12, 4);
-        assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
-        assertThat(drained()).hasSize(1);
+        assertThat(leader.bodies.bytesRead).isEqualTo(MIB);
+        assertThat(drained()).hasSize(4);
     }
 
     /** Its proxy has closed the operation, or has turned to the next leader. */
@@ -125,7 +125,7 @@ class ResponseSenderTest {
         leader.send(new Request.Write(SESSION, 3, 3, List.of(), false, 0, LeaderScript.offer("b")));
         leader.commit();
         leader.acceptOne();
-        assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
+        assertThat(leader.bodies.bytesRead).isEqualTo(MIB);
     }
 
     /** Drains the send buffer one response at a time, and returns all responses. */

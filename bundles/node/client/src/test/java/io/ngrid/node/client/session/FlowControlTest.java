@@ -1,0 +1,121 @@
+package io.ngrid.node.client.session;
+
+import static io.ngrid.node.client.session.ProxyScript.MILLI;
+import static io.ngrid.node.client.session.ProxyScript.TIMEOUT;
+import static io.ngrid.node.client.session.ProxyScript.errorOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.OverloadedException;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** How a proxy with the default settings adapts to a slow cluster [R8]. */
+class FlowControlTest {
+    private static final int MIB = 1 << 20;
+
+    private final ProxyScript script = connected(true);
+
+    private static ProxyScript connected(boolean adaptive) {
+        return new ProxyScript(FlowLimits.of(NGridConfig.builder().nodeId("n1").build(), SizeLimits.DEFAULT, adaptive)).connected();
+    }
+
+    private List<PendingWrite> offers(int count) {
+        return Stream.generate(() -> script.offerOfBytes(MIB)).limit(count).toList();
+    }
+
+    @Test
+    void renewalIsSentWhileTheLargestElementIsInFlight() {
+        script.offerOfBytes(8 * MIB);
+        script.sent();
+        script.offer("waits");
+
+        script.renewLock();
+
+        assertThat(script.sent()).containsExactly("write 2 floor 1 renew");
+    }
+
+    @Test
+    void callsThatWouldTimeOutInFlightAreNotSent() {
+        List<PendingWrite> calls = offers(10);
+
+        for (int sequence = 1; sequence <= 4; sequence++) {
+            script.advanceMillis(1_500);
+            script.executed(sequence);
+        }
+        script.advanceMillis(1_500);
+        script.executed(5);
+
+        assertThat(script.sent()).hasSize(5);
+        assertThat(calls.subList(5, 10)).allSatisfy(call -> assertThat(errorOf(call))
+                .isInstanceOf(OverloadedException.class).hasMessageContaining("waited 7500 ms"));
+        script.offer("new");
+        assertThat(script.sent()).containsExactly("write 6 floor 6 offer new");
+    }
+
+    @Test
+    void singleStallFailsNoQueuedCall() {
+        List<PendingWrite> calls = offers(10);
+
+        script.advanceMillis(TIMEOUT - 1_000);
+        for (int sequence = 1; sequence <= calls.size(); sequence++) {
+            script.executed(sequence);
+            script.advanceMillis(10);
+        }
+
+        assertThat(calls).allSatisfy(call -> assertThat(call).isCompleted());
+    }
+
+    @Test
+    void writeThatTimedOutOccupiesTheWindowUntilItIsAnswered() {
+        offers(1);
+        script.advanceMillis(TIMEOUT);
+        script.sent();
+
+        offers(1);
+        assertThat(script.sent()).isEmpty();
+
+        script.executed(1);
+        assertThat(script.sent()).hasSize(1);
+    }
+
+    @Test
+    void writeThatTimedOutIsForgottenWithItsConnection() {
+        offers(1);
+        script.advanceMillis(TIMEOUT);
+        PendingWrite next = script.offerOfBytes(MIB);
+
+        script.leader("n2");
+
+        assertThat(next.isInFlight()).isTrue();
+    }
+
+    @Test
+    void receivesShrinkAfterASlowBatchAndGrowAgain() {
+        DeliveryAction.Receive receive = new DeliveryAction.Receive("q", 1_000, 30_000 * MILLI);
+        assertThat(script.receive(receive).request()).isEqualTo(receive);
+        script.advanceMillis(8_000);
+        script.respond(new Response.Part(ProxyScript.session(1), 1, 0, Collections.nCopies(160, new byte[1])));
+        script.advanceMillis(TIMEOUT);
+
+        assertThat(script.receive(receive).request()).hasFieldOrPropertyWithValue("max", 20);
+        script.received(2, LongStream.rangeClosed(1, 20).toArray());
+        assertThat(script.receive(receive).request()).hasFieldOrPropertyWithValue("max", 40);
+    }
+
+    @Test
+    void backlogIsLimitedOnlyWithALeaderAndAdaptiveBackpressure() {
+        assertThat(script.proxy.backlogLimit()).isEqualTo(MIB);
+
+        script.noLeader("an election is running");
+
+        assertThat(script.proxy.backlogLimit()).isEqualTo(Long.MAX_VALUE);
+        assertThat(connected(false).proxy.backlogLimit()).isEqualTo(Long.MAX_VALUE);
+    }
+}
