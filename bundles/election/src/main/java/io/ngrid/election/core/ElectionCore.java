@@ -70,6 +70,7 @@ public final class ElectionCore implements Election {
     private boolean dispatch(ElectionEvent event) {
         if (event instanceof ElectionEvent.LogChanged log) {
             state.setLastPosition(log.last());
+state.setCommitIndex(log.commitIndex());
             heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
             return state.leaderTracker.leader() == null;
         }
@@ -107,7 +108,7 @@ contact(contact.from());
         } else if (event instanceof ElectionEvent.Closing) {
             transfers.closing();
         } else if (event instanceof ElectionEvent.DiskChanged disk) {
-            state.diskChanged(disk.full(), disk.hangs());
+            state.diskChanged(disk.full(), disk.hangs(), disk.saturated());
         } else if (event instanceof ElectionEvent.Degraded failed) {
             state.setLastPosition(failed.last());
             degraded();

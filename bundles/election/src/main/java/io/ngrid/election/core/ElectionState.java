@@ -46,9 +46,11 @@ final class ElectionState {
     private final long startupGraceEndNanos;
     private Configuration configuration;
     private LogPosition last;
+private long commitIndex = Long.MAX_VALUE;
     private boolean degraded;
     private boolean full;
-    private boolean hangs;
+    private boolean saturated;
+private boolean hangs;
     private long hangsSinceNanos;
     private boolean closing;
     private @Nullable Long asideUntilNanos;
@@ -137,7 +139,12 @@ final class ElectionState {
         return last;
     }
 
-    void setLastPosition(LogPosition end) {
+    /** The end of the log, without the entries that are known to await their commit. */
+long committedIndex() { return Math.min(commitIndex, last.index()); }
+
+void setCommitIndex(long index) { commitIndex = index; }
+
+void setLastPosition(LogPosition end) {
         last = checked(end);
     }
 
@@ -193,7 +200,11 @@ final class ElectionState {
                         .anyMatch(other -> other.healthy() && !other.full() && !other.forfeits());
     }
 
-    void diskChanged(boolean isFull, boolean nowHangs) {
+    /** [D3] Whether this leader should transfer leadership to a voter with a healthy disk. */
+boolean yieldsToHealthierDisk() { return full && !saturated; }
+
+void diskChanged(boolean isFull, boolean nowHangs, boolean isSaturated) {
+saturated = isSaturated;
         full = isFull;
         hangsSinceNanos = hangs && nowHangs ? hangsSinceNanos : now();
         hangs = nowHangs;

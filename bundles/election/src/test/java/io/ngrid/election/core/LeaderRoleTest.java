@@ -271,11 +271,9 @@ assertThat(node.core.view().role()).isEqualTo(Role.LEADER);
 
 node.receive(CoreFixture.leaderlessHeartbeat(1, 6, LOG), member(1));
 
-        assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
-    }
+assertThat(node.core.view().leader()).isNull(); }
 
-    @Test
-    void echoesExtendLeadershipUntilExactDeadline() {
+@Test void echoesExtendLeadershipUntilExactDeadline() {
         CoreFixture node = new CoreFixture().becomeLeader();
         long echoedAt = node.now + TIMEOUT - 1;
         while (node.core.nextTickNanos() <= echoedAt) {

@@ -177,7 +177,7 @@ final class TestNode {
             return;
         }
         log = new LogPosition(log.epoch(), log.index() + entries);
-        handle(new ElectionEvent.LogChanged(log, 0, 0), cluster.now());
+        handle(new ElectionEvent.LogChanged(log, log.index(), 0), cluster.now());
     }
 
     void handle(ElectionEvent event, long now) {
@@ -208,7 +208,7 @@ final class TestNode {
         }
         if (core != null && replicates && follows(event)) {
             log = cluster.node(TestCluster.number(view.leader())).log;
-            handle(new ElectionEvent.LogChanged(log, 0, 0), now);
+            handle(new ElectionEvent.LogChanged(log, log.index(), 0), now);
         }
     }
 
@@ -248,7 +248,7 @@ final class TestNode {
             cluster.leads(number, lead.epoch());
             if (replicates) {
                 log = new LogPosition(lead.epoch(), log.index() + 1); // the no-op [R2]
-                handle(new ElectionEvent.LogChanged(log, 0, 0), cluster.now());
+                handle(new ElectionEvent.LogChanged(log, log.index(), 0), cluster.now());
             }
         }
         return 0;
@@ -272,7 +272,7 @@ final class TestNode {
         }
         log = entries.last();
         fetches++;
-        handle(new ElectionEvent.LogChanged(log, 0, 0), cluster.now());
+        handle(new ElectionEvent.LogChanged(log, log.index(), 0), cluster.now());
         ElectionCore current = core;
         cluster.schedule(lag + cluster.forceNanos, () -> {
             if (core == current) {

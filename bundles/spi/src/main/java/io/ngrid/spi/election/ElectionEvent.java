@@ -121,8 +121,17 @@ record Contact(Member from) implements ElectionEvent {}
      * @param full whether the disk is slow, hung, or too full to accept offers; a leader then transfers leadership to a
      *     voter with a healthy disk
      * @param hangs whether the disk may never respond, so that this node's vote cannot be relied on
+     * @param saturated whether the disk is only slow, and no follower's is faster, so that a transfer would not help
      */
-    record DiskChanged(boolean full, boolean hangs) implements ElectionEvent {}
+record DiskChanged(boolean full, boolean hangs, boolean saturated) implements ElectionEvent {
+/**
+ * Creates the event for a disk that is not merely saturated.
+ *
+ * @param full see above
+ * @param hangs see above
+ */
+public DiskChanged(boolean full, boolean hangs) { this(full, hangs, false); }
+}
 
     /**
      * The node's storage has failed [D1]: never vote, campaign or lead again.

@@ -77,8 +77,8 @@ final class ElectionDriver {
         }
     }
 
-    void reportDisk(boolean impaired, boolean hung) {
-        ElectionEvent.DiskChanged disk = new ElectionEvent.DiskChanged(impaired, hung);
+    void reportDisk(boolean impaired, boolean hung, boolean saturated) {
+        ElectionEvent.DiskChanged disk = new ElectionEvent.DiskChanged(impaired, hung, saturated);
         if (!disk.equals(reportedDisk)) {
             reportedDisk = disk;
             handle(disk);

@@ -26,6 +26,14 @@ final class FsyncMonitor {
     private boolean timing;
     private long ticket;
     private long startNanos;
+private long index;
+
+/** How long the first follower took to acknowledge the timed write. */
+private long followerNanos;
+
+/** The consecutive writes that a follower has made durable much sooner. */
+private int outpacedWrites;
+
     private @Nullable String problem;
 
     /** A write is slow if it takes a fifth of the election timeout, and hung if it takes twice the timeout. */
@@ -35,10 +43,12 @@ final class FsyncMonitor {
         slowNanos = electionTimeoutNanos / 5;
     }
 
-    void staged(long writeTicket, long nowNanos) {
+    void staged(long writeTicket, long lastIndex, long nowNanos) {
         if (!timing) {
             timing = true;
             ticket = writeTicket;
+index = lastIndex;
+followerNanos = Long.MAX_VALUE;
             startNanos = nowNanos;
         }
     }
@@ -48,9 +58,14 @@ final class FsyncMonitor {
         startNanos = nowNanos;
     }
 
-    void flushed(long upTo, long nowNanos) {
+    void acknowledgedByFollower(long upToIndex, long nowNanos) {
+if (timing && upToIndex >= index) { followerNanos = Math.min(followerNanos, nowNanos - startNanos); }
+}
+
+void flushed(long upTo, long nowNanos) {
         if (timing && upTo >= ticket) {
             timing = false;
+outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrites + 1 : 0;
             boolean isSlow = nowNanos - startNanos >= slowNanos;
             slowWrites = isSlow ? slowWrites + 1 : 0;
             slowWritesNanos = isSlow ? slowWritesNanos + nowNanos - startNanos : 0;
@@ -67,7 +82,10 @@ final class FsyncMonitor {
         return slowWrites >= MIN_SLOW_WRITES && slowWritesNanos >= SLOW_WRITES * slowNanos;
     }
 
-    /** Logs when the disk becomes slow or hangs, and when it recovers. */
+    /** Whether the followers of this leader take about as long, as under a load that saturates all disks. */
+boolean keepsUpWithFollowers() { return outpacedWrites < MIN_SLOW_WRITES; }
+
+/** Logs when the disk becomes slow or hangs, and when it recovers. */
     void report(boolean hung) {
         String next = null;
         if (hung) {

@@ -275,7 +275,7 @@ election.handle(new ElectionEvent.Contact(from));
             state.role.requests.storageFull(full.orElse(null));
             state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : null);
         }
-        election.reportDisk(full.isPresent() || storage.isImpaired() || hung, hung);
+        election.reportDisk(full.isPresent() || storage.isImpaired() || hung, hung, !hung && storage.isSaturated());
         rollbacks.tick(state().configuration(), state.now);
         if (!state.degraded) {
             if (rollbacks.lacksHistory(state().configuration())) {

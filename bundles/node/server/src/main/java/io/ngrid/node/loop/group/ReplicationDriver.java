@@ -183,7 +183,7 @@ final class ReplicationDriver {
             }
         }
         log.append(ticket, entries);
-        context.fsyncs().staged(ticket, state.now);
+        context.fsyncs().staged(ticket, log.last().index(), state.now);
         context.lanes().writer().wake();
     }
 }

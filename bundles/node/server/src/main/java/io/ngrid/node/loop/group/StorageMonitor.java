@@ -35,7 +35,10 @@ final class StorageMonitor {
         return shortage().isPresent() || fsyncs.isSlow();
     }
 
-    DiskHealth health() {
+    /** Whether the only problem of this leader's disk is a latency that its followers have too. */
+boolean isSaturated() { return fsyncs.isSlow() && fsyncs.keepsUpWithFollowers() && shortage().isEmpty() && full().isEmpty(); }
+
+DiskHealth health() {
         if (full().isPresent()) {
             return DiskHealth.FULL;
         }

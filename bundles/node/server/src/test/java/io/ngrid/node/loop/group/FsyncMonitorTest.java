@@ -13,7 +13,7 @@ class FsyncMonitorTest {
     private long now;
 
     private void write(long millis) {
-        monitor.staged(++ticket, now);
+        monitor.staged(++ticket, 1, now);
         now += millis * MILLI;
         monitor.flushed(ticket, now);
         monitor.report(monitor.isHung(now));
@@ -43,7 +43,7 @@ class FsyncMonitorTest {
 
     @Test
     void ignoresTimeSpentWaitingForShortage() {
-        monitor.staged(++ticket, now);
+        monitor.staged(++ticket, 1, now);
         now += 10_000 * MILLI;
         monitor.stalled(now);
         assertThat(monitor.isHung(now + 100 * MILLI)).isFalse();
@@ -52,8 +52,8 @@ class FsyncMonitorTest {
 
     @Test
     void reportsHungDiskUntilWriteCompletes() {
-        monitor.staged(1, now);
-        monitor.staged(2, now + 1_500 * MILLI); // only the first write is timed
+        monitor.staged(1, 1, now);
+        monitor.staged(2, 1, now + 1_500 * MILLI); // only the first write is timed
         assertThat(monitor.isHung(now + 1_999 * MILLI)).isFalse();
         assertThat(monitor.isHung(now + 2_000 * MILLI)).isTrue();
 

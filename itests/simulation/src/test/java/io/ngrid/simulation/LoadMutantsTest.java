@@ -1,0 +1,61 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.testkit.Mutant;
+import io.ngrid.testkit.MutationCase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A test fails without each rule of [E8] and [R8]. */
+class LoadMutantsTest {
+    private static final String ELECTION = "election/src/main/java/io/ngrid/election/core/";
+    private static final String SESSION = "node/client/src/main/java/io/ngrid/node/client/session/";
+    private static final String LOOP = "node/server/src/main/java/io/ngrid/node/loop/";
+    private static final String LOAD = LoadTest.class.getName() + "#";
+    private static final String LINK = SlowLinkTest.class.getName() + "#";
+
+    private static final List<MutationCase> CASES = List.of(
+        new MutationCase(Mutant.of("200", "contact confirms reads", ELECTION + "ElectionCore.java", "fetcher.onContact(from);",
+            "state.emit(new ElectionEffect.Echoed(from, rounds.current()));"), LINK + "contactWithADeposedLeaderConfirmsNoRead"),
+        new MutationCase(Mutant.of("201", "a part of a message is no contact", LOOP + "PeerDispatcher.java", "dispatch(() -> onContact(from, node.now()));", ""),
+            LOAD + "elementsThatOutlastTheElectionTimeoutCauseNoElection"),
+        new MutationCase(Mutant.of("202", "the proxy's windows do not adapt", SESSION + "CallWindow.java", "window.limit() - chargedBytes", "Long.MAX_VALUE"),
+            LOAD + "callersThatCannotBlockGetDefiniteResults"),
+        new MutationCase(Mutant.of("203", "calls are sent until they time out", SESSION + "CallWindow.java", "long expected = responseNanos();", "long expected = 0;"),
+            LOAD + "callersThatCannotBlockGetDefiniteResults"),
+        new MutationCase(Mutant.of("204", "renewals wait in the backlog", SESSION + "EventLoopClient.java", "write.renews = true;", ""),
+            LOAD + "callersThatCannotBlockGetDefiniteResults"),
+        new MutationCase(Mutant.of("205", "admission ignores the drain rate", SESSION + "Backlog.java", "enabled && hasLeader", "false"),
+            LOAD + "blockedCallersRecoverFromAPause"),
+        new MutationCase(Mutant.of("206", "retries repeat settled bodies", LOOP + "leader/WriteSequencer.java", "omitsBody ?", "false ?"),
+            LOAD + "blockedCallersRecoverFromAPause"),
+        new MutationCase(Mutant.of("207", "results wait behind large answers", LOOP + "ProxyLink.java", "boolean hasData = hasData(response);", "boolean hasData = true;"),
+            LOAD + "largeAnswersEndNoLease"),
+        new MutationCase(Mutant.of("208", "a slow leader yields to an equally slow disk", LOOP + "group/FsyncMonitor.java", "outpacedWrites < MIN_SLOW_WRITES", "false"),
+            LOAD + "equallySlowDisksCauseNoTransfer"),
+        new MutationCase(Mutant.of("209", "a better connected voter never takes over", ELECTION + "SuccessorPolicy.java", "strandedReachedBy(voter, live) > 0", "false"),
+            LOAD + "strandedVoterIsServedAlthoughEveryNodeHasABacklog"));
+
+    static List<MutationCase> selected() {
+        return MutationCase.selected(CASES);
+    }
+
+    @Test
+    void mutantsStillMatchTheSources() {
+        assertThat(CASES).allSatisfy(each -> assertThat(each.mutant().sources()).isNotEmpty());
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("selected")
+    @Tag("full")
+    void detects(MutationCase mutation, @TempDir Path directory) throws IOException {
+        assertThat(mutation.isDetected(directory)).as(mutation.mutant().name()).isTrue();
+    }
+}

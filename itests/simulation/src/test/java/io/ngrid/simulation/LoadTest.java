@@ -1,0 +1,66 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.simulation.LoadPlan.Calls;
+import io.ngrid.simulation.LoadPlan.Disturbance;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Runs of the {@link LoadSimulation} at ten times the capacity, each for one rule of [E8] or [R8]. */
+class LoadTest {
+    private static final long MILLI = 1_000_000;
+    private static final long PORT = 10 * Bandwidth.MEGABIT;
+
+    private static void run(LoadPlan plan) {
+        assertThat(LoadSimulation.run(plan, Components.real(), null).message()).isNull();
+    }
+
+    private static void onSlowPorts(int callingNodes, Calls calls, int bytes, boolean blocks, Disturbance disturbance) {
+        run(new LoadPlan(1, 3, callingNodes, calls, bytes, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, blocks, disturbance));
+    }
+
+    @Test
+    void blockedCallersRecoverFromAPause() {
+        onSlowPorts(0, Calls.OFFERS, 64 << 10, true, Disturbance.FOLLOWERS_PAUSE);
+    }
+
+    @Test
+    @Tag("slow")
+    void callersThatCannotBlockGetDefiniteResults() {
+        onSlowPorts(1, Calls.OFFERS, 64 << 10, false, Disturbance.LEADER_HANGS);
+    }
+
+    @Test
+    @Tag("slow")
+    void elementsThatOutlastTheElectionTimeoutCauseNoElection() {
+        onSlowPorts(1, Calls.OFFERS, 1 << 20, true, Disturbance.NONE);
+    }
+
+    @Test
+    @Tag("slow")
+    void largeAnswersEndNoLease() {
+        onSlowPorts(1, Calls.GETS, 1 << 20, false, Disturbance.NONE);
+    }
+
+    @Test
+    @Tag("slow")
+    void strandedVoterIsServedAlthoughEveryNodeHasABacklog() {
+        onSlowPorts(3, Calls.OFFERS, 300_000, false, Disturbance.ONE_LINK_BREAKS);
+    }
+
+    @Test
+    @Tag("slow")
+    void equallySlowDisksCauseNoTransfer() {
+        run(new LoadPlan(1, 3, 1, Calls.OFFERS, 1 << 20, Bandwidth.UNLIMITED, 2 << 20, 40 * MILLI, MILLI, 10, true, Disturbance.NONE));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("full")
+    void sevenNodesRecover(Disturbance disturbance) {
+        run(new LoadPlan(1, 7, 7, Calls.OFFERS, 64 << 10, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, false, disturbance));
+    }
+}

@@ -1,0 +1,114 @@
+package io.ngrid.simulation;
+
+import static io.ngrid.simulation.SimulatedCluster.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Single messages that take longer than the protocol's timeouts [E8]. */
+@Tag("slow")
+class SlowLinkTest {
+    private static final long TIMEOUT = 100 * SECOND;
+    private static final int MIB = 1 << 20;
+
+    private SimulatedCluster cluster;
+    private SimulatedNode leader;
+
+    private void start(int size) {
+        cluster = new SimulatedCluster(size, 0, 3, Duration.ofSeconds(1), 32 * MIB, Components.real(), null);
+        cluster.template().replicationLagMax(MIB);
+        for (int i = 0; i < size; i++) {
+            leader = cluster.add(new SimulatedNode.Machine(), 50_000, 1_000_000);
+        }
+        cluster.startAll();
+        cluster.time().runUntil(leader::isLeader, TIMEOUT);
+        cluster.await(leader.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.time().runFor(SECOND);
+    }
+
+    private static CompletableFuture<?> offer(SimulatedNode node, int bytes) {
+        return node.client().write(new QueueAction.Offer("orders", List.of(new byte[bytes])), TIMEOUT);
+    }
+
+    private static long epoch(SimulatedNode node) {
+        return Objects.requireNonNull(node.status()).epoch();
+    }
+
+    private static long applied(SimulatedNode node) {
+        return node.state() == null ? 0 : node.state().appliedIndex();
+    }
+
+    private Link link(int from, int to) {
+        return cluster.network().link(cluster.node(from).id(), cluster.node(to).id());
+    }
+
+    @Test
+    void largestElementPassesSevenSlowPortsWithoutAnElection() {
+        start(7);
+        long epoch = epoch(leader);
+        cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
+
+        cluster.await(offer(cluster.node(1), (int) Action.MAX_BYTES));
+        cluster.await(cluster.node(2).client().write(new QueueAction.Poll("orders", 1), TIMEOUT));
+
+        assertThat(cluster.nodes()).allMatch(node -> epoch(node) == epoch);
+    }
+
+    /** The only follower that is left still sends an element, with which it began before it voted for another leader. */
+    @Test
+    void contactWithADeposedLeaderConfirmsNoRead() {
+        start(3);
+        link(1, 3).bandwidth.bytesPerSecond = Bandwidth.MEGABIT;
+        var unused = offer(cluster.node(1), 2 * MIB);
+        cluster.time().runFor(SECOND / 2);
+        List.of(link(3, 1), link(3, 2), link(2, 3)).forEach(Link::cut);
+        cluster.await(offer(cluster.node(2), 1));
+
+        CompletableFuture<?> read = leader.client().read(new Query.QueueSize("orders"), TIMEOUT);
+        cluster.time().runFor(SECOND);
+
+        assertThat(leader.isLeader()).as("the contact keeps it from stepping down").isTrue();
+        assertThat(read).isNotDone();
+    }
+
+    @Test
+    void voterThatReceivesOneSlowFrameIsNotLeftBehind() {
+        start(3);
+        link(3, 1).bandwidth.bytesPerSecond = 2 * Bandwidth.MEGABIT;
+        cluster.await(offer(leader, 3 * MIB));
+        long index = applied(leader);
+
+        cluster.await(offer(leader, 1));
+        cluster.time().runFor(SECOND);
+
+        assertThat(applied(cluster.node(1))).isGreaterThanOrEqualTo(index);
+    }
+
+    @Test
+    void snapshotChunksAreNotResentOnASlowLink() {
+        start(3);
+        cluster.node(1).crash();
+        for (int i = 0; i < 24; i++) {
+            cluster.await(offer(leader, MIB / 4));
+        }
+        cluster.time().runFor(TIMEOUT);
+        long rate = 10 * Bandwidth.MEGABIT / 6;
+        link(3, 1).bandwidth.bytesPerSecond = rate;
+
+        cluster.node(1).start();
+        cluster.time().runFor(8L * MIB * SECOND / rate);
+
+        assertThat(cluster.monitor().logs.installs()).isEqualTo(1);
+        assertThat(applied(cluster.node(1))).isEqualTo(applied(leader));
+    }
+}
