@@ -250,6 +250,18 @@ class LiveConditionsTest {
         assertThat(leader.view.status().reason()).isEqualTo("node-1 is far behind: no other voter may fail");
     }
 
+    @Test
+    @Observes(findings = "leases-endangered")
+    void slowRenewals() throws Exception {
+        WatchedNode watched = start(config(1, 1));
+        var unused = watched.node.lock("job").acquire();
+
+        watched.disk.holdForces();
+
+        watched.awaitFinding("leases-endangered", "node-1");
+        watched.disk.releaseForces();
+    }
+
     /** Returns node-3, once it leads and all nodes serve. */
     private WatchedNode startThree(UnaryOperator<NGridConfig.Builder> settings) throws IOException {
         for (int number = 1; number <= 3; number++) {

@@ -201,7 +201,7 @@ public final class StatusBuilder {
                 leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
         Member self = new Member(config.nodeId(), identity.storage());
         boolean inService = isInService(nodeState);
-        Impairments impairments = group == null || !inService ? Impairments.NONE : impairmentTracker.update(group, 0, now);
+        Impairments impairments = group == null || !inService ? Impairments.NONE : impairmentTracker.update(group, proxy == null ? 0 : proxy.renewalDelayNanos(), now);
         QuorumHealth health = group == null ? null : health(self, nodeState, group, impairments, now);
         if (group != null) {
             elections.update(group.electionView(), group.configuration().isVoter(self));
