@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** [R7] The link to node-1 carries only a fraction of what the leader, node-3, is asked to write. */
+/** [R7] The link to node-1 carries only a tenth of what the leader, node-3, is asked to write. */
 @Tag("slow")
 class RemoteVoterTest {
     private static final long SECOND = SimulatedCluster.SECOND;
@@ -37,8 +37,8 @@ class RemoteVoterTest {
     private final Deque<CompletableFuture<?>> calls = new ArrayDeque<>();
 
     private void start(long maxLagBytes) {
-        cluster.limits = new SizeLimits(128 << 10); // with the latency, its window limits the rate of the link
-        cluster.template().replicationLagMax(maxLagBytes).snapshotRate(64 << 10);
+        cluster.limits = new SizeLimits(1 << 20); // so that a snapshot has many chunks
+        cluster.template().replicationLagMax(maxLagBytes);
         for (int i = 0; i < 3; i++) {
             SimulatedNode.Machine machine = new SimulatedNode.Machine();
             machine.segmentBytes = SEGMENT;
@@ -49,8 +49,7 @@ class RemoteVoterTest {
         QueueSettings latest = new QueueSettings("orders", "bytes", List.of(), 40, FullPolicy.DROP_OLDEST);
         cluster.await(cluster.node(3).client().write(new CatalogAction.CreateQueue(latest), 10 * SECOND));
         Link link = cluster.network().link(cluster.node(3).id(), cluster.node(1).id());
-        link.minDelayNanos = 300 * MILLI;
-        link.maxDelayNanos = 301 * MILLI;
+        link.bandwidth.bytesPerSecond = OFFERS_PER_SECOND * BODY / 10;
     }
 
     @Test
@@ -102,8 +101,8 @@ class RemoteVoterTest {
 
         List<CompletableFuture<GridClient.WriteResult>> renewals = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            renewals.add(remote.write(new LockAction.Renew("job", lock.token(), lease), 3 * lease / 5));
-            offerFor(1, () -> {});
+            renewals.add(remote.renew(new LockAction.Renew("job", lock.token(), lease), 3 * lease / 5));
+            offerFor(1, () -> assertThat(impairments(1).renewalDelayMillis()).isLessThan(1_500));
         }
 
         assertThat(renewals).map(renewal -> cluster.await(renewal).result()).containsOnly(new Result.Flag(true));

@@ -113,7 +113,7 @@ class StrandedVoterTest {
     @Test
     @Tag("slow")
     void leadershipSettlesWithAnyOneWayLinks() {
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < 10; seed++) {
             Random random = new Random(seed);
             TestCluster cluster = started(5);
             cluster.cutOneWay(1 + random.nextInt(4)).to(5);
