@@ -14,7 +14,7 @@ final class SuccessorPolicy {
     private final ElectionState state;
     private final LeaderRole leaderRole;
 
-    /** A voter is keeping up if it has the index that this leader's log ended at two to four heartbeats ago. */
+    /** A voter is keeping up if it has the entries that were committed two to four heartbeats ago. */
     private long sampleNanos;
 
     private long sampled = Long.MAX_VALUE;
@@ -31,7 +31,7 @@ final class SuccessorPolicy {
             sampledBefore = Long.MAX_VALUE;
         } else if (sampled == Long.MAX_VALUE || state.isPast(sampleNanos + 2 * state.heartbeatNanos)) {
             sampledBefore = sampled;
-            sampled = state.last().index();
+            sampled = state.committedIndex();
             sampleNanos = state.now();
         }
     }

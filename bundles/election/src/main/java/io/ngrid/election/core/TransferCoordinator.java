@@ -47,7 +47,10 @@ final class TransferCoordinator {
     /** In election timeouts. It is short, because the growing delay of the handback already limits the cost of a flapping link. */
     private static final int LINK_WINDOW_TIMEOUTS = 60;
 
-    /** [E6] How long leadership stays where an operator has moved it. */
+    /** The election timeouts for which an automatic transfer waits until the writes in flight are committed. */
+private static final int MAX_DRAIN_TIMEOUTS = 8;
+
+/** [E6] How long leadership stays where an operator has moved it. */
     static final long STAND_ASIDE_NANOS = 600_000_000_000L;
 
     /** Maximum time that a closing node waits for a successor. Its pending calls also need time to complete [S4]. */
@@ -80,6 +83,7 @@ final class TransferCoordinator {
     private boolean sent;
     private long attempt;
     private long startNanos;
+private long drainEndNanos;
     private long startEpoch;
 
     TransferCoordinator(ElectionState state, LeaderRole leaderRole, long delayNanos) {
@@ -251,7 +255,7 @@ final class TransferCoordinator {
                 .filter(voter -> readySince.containsKey(voter.node()))
                 .toList();
         boolean belowQuorum = isQuorumLossSettled();
-        if (belowQuorum || state.isFull()) { // [E5], [D3]
+        if (belowQuorum || state.yieldsToHealthierDisk()) { // [E5], [D3]
             NodeId writable = ready.stream()
                     .filter(voter -> successors.hasWriteQuorum(voter, live))
                     .filter(voter -> belowQuorum || !voter.heartbeat().full())
@@ -310,6 +314,7 @@ final class TransferCoordinator {
         sent = false;
         attempt++;
         startNanos = state.now();
+drainEndNanos = startNanos + MAX_DRAIN_TIMEOUTS * state.timeoutNanos;
         startEpoch = state.ballot.epoch();
         restartDelays();
         state.emit(new ElectionEffect.StopAdmitting(next));
@@ -330,6 +335,9 @@ final class TransferCoordinator {
     }
 
     private void check(List<PeerLiveness.Voter> live) {
+if (!sent && request == null && state.committedIndex() < state.last().index() && !state.isPast(drainEndNanos)) {
+startNanos = state.now(); // new writes would wait for the earlier ones anyway
+}
         if (state.isPast(deadlineNanos())) {
             resume(sent ? "did not respond in time" : "did not catch up in time");
         } else if (live.stream().noneMatch(voter -> voter.node().equals(target))) {

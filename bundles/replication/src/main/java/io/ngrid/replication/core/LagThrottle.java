@@ -1,5 +1,6 @@
 package io.ngrid.replication.core;
 
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,10 @@ final class LagThrottle {
     /** The part of the timeout that had elapsed when the follower was paused. */
     private long elapsedNanos;
 
-    private boolean diskDegraded;
+    /** The additional time for a request that is too large to show progress within the timeout [E8]. */
+private long transferNanos;
+
+private boolean diskDegraded;
 
     LagThrottle(Member member, long bound, long timeoutNanos) {
         this.member = member;
@@ -44,7 +48,10 @@ final class LagThrottle {
         diskDegraded = degraded;
     }
 
-    /** Updates the state with the follower's current lag. */
+    /** Records the size of the oldest unacknowledged request, or 0. */
+void setAwaitedBytes(long bytes) { transferNanos = Math.max(0, ReplicationOptions.slowTransferNanos(bytes) - timeoutNanos / 2); }
+
+/** Updates the state with the follower's current lag. */
     void observe(long bytes, long nowNanos) {
         if (bytes < bound) {
             elapsedNanos = 0;
@@ -126,7 +133,7 @@ final class LagThrottle {
 
     /** Returns when the follower will be abandoned unless it makes progress. */
     long abandonDeadlineNanos() {
-        return state == State.THROTTLED ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
+        return state == State.THROTTLED ? lastProgressNanos + timeoutNanos + transferNanos : Long.MAX_VALUE;
     }
 
     private enum State {

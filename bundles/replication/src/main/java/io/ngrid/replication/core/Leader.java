@@ -1,5 +1,6 @@
 package io.ngrid.replication.core;
 
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -52,8 +53,8 @@ final class Leader {
     private boolean refusesWrites;
     private boolean emptyEntryPending;
 
-    /** When this leader started using the current configuration. Only relevant while it is joint. */
-    private long jointSinceNanos;
+    /** When the current configuration has had enough time to commit. Only relevant while it is joint. */
+private long jointDueNanos;
 
     Leader(LocalLog local, Lead lead, Collection<Member> connected, Effects out, long nowNanos) {
         this.local = local;
@@ -267,7 +268,7 @@ final class Leader {
 
     private long revertDeadlineNanos() {
         boolean mayBeStuck = local.configuration().isJoint() && !transferring;
-        return mayBeStuck ? jointSinceNanos + local.options.lagTimeoutNanos() : Long.MAX_VALUE;
+        return mayBeStuck ? jointDueNanos : Long.MAX_VALUE;
     }
 
     /** No ticks are appended during a leadership transfer or while writes are refused. */
@@ -319,7 +320,8 @@ final class Leader {
 
     /** Updates the followers after a configuration change, keeping the progress of those that remain. */
     private void updateFollowers(Collection<Member> connected, long next, long nowNanos) {
-        jointSinceNanos = nowNanos;
+        long transferNanos = ReplicationOptions.slowTransferNanos(log.bytesAfter(local.commitment.index())); // [E8]
+jointDueNanos = nowNanos + Math.max(local.options.lagTimeoutNanos(), transferNanos);
         Configuration configuration = local.configuration();
         followers
                 .values()

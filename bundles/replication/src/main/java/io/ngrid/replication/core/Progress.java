@@ -237,6 +237,7 @@ window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
      * log. An abandoned follower stays abandoned when the log is compacted past it.
      */
     void observe(long nowNanos) {
+lag.setAwaitedBytes(inFlight.isEmpty() ? 0 : inFlight.getFirst().bytes);
         if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
         } else if (!lag.isAbandoned() || Math.max(match, pinned) >= log.firstIndex() - 1) {

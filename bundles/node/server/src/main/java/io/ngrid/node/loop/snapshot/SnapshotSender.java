@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.snapshot;
 
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RateLimiter;
@@ -193,9 +194,8 @@ public final class SnapshotSender {
             return;
         }
         if (ack.position() != transfer.acked) {
-            transfer.progressNanos = now;
-            transfer.sentNanos = now;
-        }
+            transfer.progressNanos = now; }
+transfer.sentNanos = now; // chunks are still arriving, and a resend would queue behind them
         if (ack.position() > transfer.acked) {
             replication.accept(new ReplicationEvent.SnapshotProgressed(from, ack.position() - transfer.acked));
         }
@@ -281,7 +281,7 @@ public final class SnapshotSender {
                 }
             } else if (now - transfer.progressNanos >= IDLE_TIMEOUT_NANOS && transfer.snapshot != null) {
                 expire(transfer, now);
-            } else if (transfer.sent > transfer.acked && now - transfer.sentNanos >= retryNanos) {
+            } else if (transfer.sent > transfer.acked && now - transfer.sentNanos >= resendNanos(transfer)) {
                 transfer.sent = transfer.acked;
             }
         }
@@ -291,7 +291,12 @@ public final class SnapshotSender {
                 .forEach(transfer -> sendNext(transfer, now));
     }
 
-    /** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
+    /** One chunk can take longer than an election timeout on a slow link [E8]. */
+private long resendNanos(Transfer transfer) {
+return Math.max(retryNanos, ReplicationOptions.slowTransferNanos(Math.min(chunkBytes, transfer.sent - transfer.acked)));
+}
+
+/** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
     public long nextNanos() {
         // This runs on every turn, and even an empty stream allocates.
         boolean sending = !transfers.isEmpty() && transfers.values().stream().anyMatch(this::isSending);
