@@ -268,7 +268,9 @@ class LiveConditionsTest {
             start(settings.apply(config(number, 3)));
         }
         WatchedNode leader = started.get(2);
-        eventually().until(() -> leader.node.state() == NodeState.LEADER && started.stream().allMatch(each -> each.node.canServe()));
+        eventually()
+                .until(() -> leader.node.state() == NodeState.LEADER
+                        && started.stream().allMatch(each -> each.node.canServe()));
         return leader;
     }
 

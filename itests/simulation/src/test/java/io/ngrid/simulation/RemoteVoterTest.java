@@ -33,7 +33,8 @@ class RemoteVoterTest {
     private static final int BODY = 8 << 10;
     private static final int OFFERS_PER_SECOND = 100;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(3, 0, 7, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
+    private final SimulatedCluster cluster =
+            new SimulatedCluster(3, 0, 7, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
     private final Deque<CompletableFuture<?>> calls = new ArrayDeque<>();
 
     private void start(long maxLagBytes) {
@@ -57,7 +58,8 @@ class RemoteVoterTest {
         start(4 * SEGMENT);
         offerFor(5, () -> {});
 
-        int offers = offerFor(10, () -> assertThat(impairments(3).throttlingVoters()).containsExactly("node-1"));
+        int offers =
+                offerFor(10, () -> assertThat(impairments(3).throttlingVoters()).containsExactly("node-1"));
 
         assertThat(offers).isLessThan(10 * OFFERS_PER_SECOND / 2);
         cluster.time().runUntil(() -> impairments(3).throttlingVoters().isEmpty(), 10 * SECOND);
@@ -76,7 +78,9 @@ class RemoteVoterTest {
         });
 
         assertThat(offers).isEqualTo(20 * OFFERS_PER_SECOND);
-        assertThat(cluster.monitor().logs.installs()).as("snapshots complete under load").isPositive();
+        assertThat(cluster.monitor().logs.installs())
+                .as("snapshots complete under load")
+                .isPositive();
         assertThat(status(3).epoch()).isEqualTo(epoch);
     }
 
@@ -85,7 +89,10 @@ class RemoteVoterTest {
         start(NodeSettings.UNLIMITED_LAG);
         offerFor(10, () -> {});
 
-        offerFor(10, () -> assertThat(List.of(1, 2, 3)).allMatch(node -> status(node).quorums().mayFail() == 0));
+        offerFor(
+                10,
+                () -> assertThat(List.of(1, 2, 3))
+                        .allMatch(node -> status(node).quorums().mayFail() == 0));
         assertThat(impairments(3).votersBehind()).containsExactly("node-1");
 
         cluster.time().runUntil(() -> status(3).quorums().mayFail() == 1, 60 * SECOND);
@@ -97,7 +104,9 @@ class RemoteVoterTest {
         start(NodeSettings.UNLIMITED_LAG);
         GridClient remote = cluster.node(1).client();
         long lease = 5 * SECOND;
-        Result.Locked lock = (Result.Locked) cluster.await(remote.write(new LockAction.Acquire("job", new UUID(1, 1), "test", lease), lease)).result();
+        Result.Locked lock = (Result.Locked) cluster.await(
+                        remote.write(new LockAction.Acquire("job", new UUID(1, 1), "test", lease), lease))
+                .result();
 
         List<CompletableFuture<GridClient.WriteResult>> renewals = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -117,7 +126,9 @@ class RemoteVoterTest {
                 calls.removeFirst().join();
             }
             if (calls.size() < 16) {
-                calls.add(cluster.node(3).client().write(new QueueAction.Offer("orders", List.of(new byte[BODY])), 10 * SECOND));
+                calls.add(cluster.node(3)
+                        .client()
+                        .write(new QueueAction.Offer("orders", List.of(new byte[BODY])), 10 * SECOND));
                 offers++;
             }
             cluster.time().runFor(SECOND / OFFERS_PER_SECOND);

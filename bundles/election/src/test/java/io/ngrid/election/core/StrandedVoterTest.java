@@ -84,7 +84,9 @@ class StrandedVoterTest {
 
         cluster.run(60 * TIMEOUT);
 
-        assertThat(cluster.node(3).effects(StopAdmitting.class)).as("after 2, 4, 8, 16 and 16 timeouts").hasSize(5);
+        assertThat(cluster.node(3).effects(StopAdmitting.class))
+                .as("after 2, 4, 8, 16 and 16 timeouts")
+                .hasSize(5);
     }
 
     @Test

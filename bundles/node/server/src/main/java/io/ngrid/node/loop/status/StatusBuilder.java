@@ -201,7 +201,9 @@ public final class StatusBuilder {
                 leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
         Member self = new Member(config.nodeId(), identity.storage());
         boolean inService = isInService(nodeState);
-        Impairments impairments = group == null || !inService ? Impairments.NONE : impairmentTracker.update(group, proxy == null ? 0 : proxy.renewalDelayNanos(), now);
+        Impairments impairments = group == null || !inService
+                ? Impairments.NONE
+                : impairmentTracker.update(group, proxy == null ? 0 : proxy.renewalDelayNanos(), now);
         QuorumHealth health = group == null ? null : health(self, nodeState, group, impairments, now);
         if (group != null) {
             elections.update(group.electionView(), group.configuration().isVoter(self));
@@ -260,7 +262,8 @@ public final class StatusBuilder {
                         new Stability(
                                 elections.unplanned(),
                                 stalls.stalledMillis(now),
-                                isReplaying(state, group, leaderHeartbeat), impairments)),
+                                isReplaying(state, group, leaderHeartbeat),
+                                impairments)),
                 state.level(),
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
                 group == null ? List.of() : views.queues(),
@@ -298,7 +301,8 @@ public final class StatusBuilder {
                 Math.max(0, leaderLastIndex - log.flushedIndex()));
     }
 
-    private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, Impairments impairments, long now) {
+    private QuorumHealth health(
+            Member self, NodeState state, ReplicatedGroup group, Impairments impairments, long now) {
         Map<Member, DiskHealth> disks =
                 peers.disks(now, config.electionTimeout().toNanos());
         if (state != NodeState.REFUSED) {

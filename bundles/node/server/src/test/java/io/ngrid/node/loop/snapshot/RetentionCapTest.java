@@ -35,6 +35,8 @@ class RetentionCapTest {
                     default -> self;
                 });
 
-        assertThat(1_000 - new RetentionCap(store, 0).update(availableBytes, 1_000_000_000L)).as(what).isEqualTo(retainedBytes);
+        assertThat(1_000 - new RetentionCap(store, 0).update(availableBytes, 1_000_000_000L))
+                .as(what)
+                .isEqualTo(retainedBytes);
     }
 }
