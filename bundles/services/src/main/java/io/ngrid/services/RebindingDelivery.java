@@ -154,10 +154,23 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     /** Starts nothing while the node is being replaced. If the node closes later, the worker calls {@link #ack}. */
     @Override
     public @Nullable PendingAck startAck(boolean beforeReceive) {
+        return current() instanceof WorkerDelivery own ? own.startAck(beforeReceive) : null;
+    }
+
+    @Override
+    public @Nullable CompletableFuture<?> startRelease() {
+        return current() instanceof WorkerDelivery own ? own.startRelease() : null;
+    }
+
+    private @Nullable Delivery<E> current() {
         Binding<E> last = binding;
-        return nodes.get() == last.node() && last.delivery() instanceof WorkerDelivery own
-                ? own.startAck(beforeReceive)
-                : null;
+        return nodes.get() == last.node() ? last.delivery() : null;
+    }
+
+    /** Fails while the node is being replaced, and the worker retries. */
+    @Override
+    public @Nullable CompletableFuture<Boolean> startRenewal(Duration lease, Duration timeout) {
+        return latest() instanceof WorkerDelivery own ? own.startRenewal(lease, timeout) : null;
     }
 
     @Override

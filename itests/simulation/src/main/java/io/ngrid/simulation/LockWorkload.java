@@ -2,8 +2,8 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.client.lock.LeaseTimer;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
@@ -140,14 +140,20 @@ final class LockWorkload {
             holder.frozenUntil = cluster.time().now() + random.nextLong(holder.leaseNanos + 1_500 * MILLI);
         } else if (kind < 6) {
             write(holder);
-        } else if (kind < 18 && now - holder.timer.renewalDue() >= 0) {
-            writer.write(holder.node, new LockAction.Renew(LOCK, holder.token, holder.leaseNanos))
-                    .thenAccept(done -> {
-                        if (done.result() instanceof Result.Flag flag && flag.value()) {
-                            holder.timer.acknowledged(now, clock(holder.node));
-                        }
-                    });
+        } else if (holder.timer.isDue(now)) {
+            var unused = holder.timer.renew(now, () -> renew(holder, now));
         }
+    }
+
+    private CompletableFuture<?> renew(Holder holder, long now) {
+        return holder.node
+                .client()
+                .renew(new LockAction.Renew(LOCK, holder.token, holder.leaseNanos), holder.leaseNanos)
+                .thenAccept(done -> {
+                    if (done.flag()) {
+                        holder.timer.acknowledged(now, clock(holder.node));
+                    }
+                });
     }
 
     /** The condition comes last, because its position must not matter. */

@@ -46,6 +46,7 @@ public final class Consumption<E> implements QueueConsumer {
 
     private final String queue;
     private final CloseTimeouts timeouts;
+    private final long tickNanos;
     private final long bufferCheckNanos;
     private final PrefetchBuffer<HeldDelivery<E>> buffer;
     private final LeaseKeeper<E> leases;
@@ -66,6 +67,7 @@ public final class Consumption<E> implements QueueConsumer {
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, CloseTimeouts timeouts) {
         this.queue = queue.name();
         this.timeouts = timeouts;
+        this.tickNanos = settings.lease().toNanos() / 3;
         AutoPrefetch auto = settings.autoPrefetch()
                 ? new AutoPrefetch(settings.concurrency(), settings.prefetch(), System.nanoTime())
                 : null;
@@ -177,9 +179,9 @@ public final class Consumption<E> implements QueueConsumer {
                     terminated.complete(null);
                     return;
                 }
-                long now = System.nanoTime();
-                leases.tick(now);
-                supervisor.check(now);
+                leases.renew(System.nanoTime()); // a check that keeps failing skips the wait above
+                leases.tick();
+                supervisor.check(System.nanoTime());
                 // keep going: all leases depend on this thread
             } catch (InterruptedException | RuntimeException | Error e) {
                 failure = e;
@@ -187,31 +189,25 @@ public final class Consumption<E> implements QueueConsumer {
         }
     }
 
-    /** Waits for one period. Returns false if there is nothing left to supervise. */
+    /** Renews leases until the next tick. Returns false if there is nothing left to supervise. */
     private boolean awaitTick() throws InterruptedException {
-        if (!closesWithinPeriod()) {
-            return true;
-        }
-        ConsumerThread last = closingThread;
-        if (last == null || last.isRetired()) {
-            return false;
-        }
-        // Wait only half a period, because part of one may have elapsed above.
-        TimeUnit.NANOSECONDS.timedJoin(last.thread(), leases.periodNanos() / 2);
-        return last.thread().isAlive();
-    }
-
-    private boolean closesWithinPeriod() throws InterruptedException {
-        long end = System.nanoTime() + leases.periodNanos();
-        for (long left = leases.periodNanos(); left > 0; left = end - System.nanoTime()) {
-            if (closed.await(Math.min(left, bufferCheckNanos), TimeUnit.NANOSECONDS)) {
-                return true;
+        long end = System.nanoTime() + tickNanos;
+        for (long now = System.nanoTime(); end - now > 0; now = System.nanoTime()) {
+            boolean open = closed.getCount() > 0;
+            ConsumerThread last = closingThread;
+            if (!open && (last == null || last.isRetired() || !last.thread().isAlive())) {
+                return false;
             }
-            releaseIfQueuePaused();
-            buffer.releaseIfOverdue(System.nanoTime(), leases::release);
-            supervisor.replaceEndedThreads();
+            long wait = Math.min(Math.min(end - now, bufferCheckNanos), leases.renew(now));
+            if (!open && last != null) {
+                TimeUnit.NANOSECONDS.timedJoin(last.thread(), wait);
+            } else if (!closed.await(wait, TimeUnit.NANOSECONDS)) {
+                releaseIfQueuePaused();
+                buffer.releaseIfOverdue(System.nanoTime(), leases::release);
+                supervisor.replaceEndedThreads();
+            }
         }
-        return false;
+        return true;
     }
 
     /**

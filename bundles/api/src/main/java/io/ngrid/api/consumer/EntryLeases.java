@@ -47,7 +47,7 @@ public interface EntryLeases {
     long put(String map, Lease lease, byte[] value);
 
     /**
-     * Renews entries in one write.
+     * Renews entries in one write, which overtakes other writes and never blocks.
      *
      * @param map the name of the map
      * @param leases the entries
@@ -72,4 +72,14 @@ public interface EntryLeases {
      * @return whether the replica proves that the version no longer exists
      */
     boolean isGone(String map, Lease lease);
+
+    /**
+     * See {@link io.ngrid.api.NGridNode#canServe}.
+     *
+     * @return always true for a node of an earlier release
+     * @since 1.10
+     */
+    default boolean canServe() {
+        return true;
+    }
 }

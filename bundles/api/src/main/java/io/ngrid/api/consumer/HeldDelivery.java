@@ -17,12 +17,12 @@ final class HeldDelivery<E> {
 
     private final Delivery<E> delivery;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
-    private volatile long leasedNanos;
+    private final LeaseTimer timer;
     private volatile long startNanos;
 
-    HeldDelivery(Delivery<E> delivery, long nowNanos) {
+    HeldDelivery(Delivery<E> delivery, LeaseTimer timer) {
         this.delivery = delivery;
-        this.leasedNanos = nowNanos;
+        this.timer = timer;
     }
 
     Delivery<E> delivery() {
@@ -57,13 +57,9 @@ final class HeldDelivery<E> {
         return stage.get() == Stage.WORKING;
     }
 
-    /** A {@link System#nanoTime} before the lease was granted or last extended. */
-    long leasedNanos() {
-        return leasedNanos;
-    }
-
-    void extended(long nowNanos) {
-        leasedNanos = nowNanos;
+    /** Schedules its renewals on {@link System#nanoTime}. */
+    LeaseTimer timer() {
+        return timer;
     }
 
     long processingNanos(long nowNanos) {

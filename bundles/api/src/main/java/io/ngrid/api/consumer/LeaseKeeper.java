@@ -5,6 +5,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StaleDeliveryException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Extends the lease of every delivery that the consumer holds, unless its listener is hung. The extensions of one
- * {@link #tick} are issued consecutively, so they reach the cluster in one batch.
+ * {@link #renew} are issued consecutively, so they reach the cluster in one batch.
  */
 final class LeaseKeeper<E> {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
@@ -26,7 +27,7 @@ final class LeaseKeeper<E> {
     private final String queue;
     private final ConsumerSettings settings;
     private final Set<HeldDelivery<E>> held = ConcurrentHashMap.newKeySet();
-    private final Map<HeldDelivery<E>, CompletableFuture<Void>> releasing = new ConcurrentHashMap<>();
+    private final Map<HeldDelivery<E>, CompletableFuture<?>> releasing = new ConcurrentHashMap<>();
     private final Set<HeldDelivery<E>> unreleased = ConcurrentHashMap.newKeySet();
 
     /** The deliveries whose release has no definite result yet, whether it is in flight or has failed. */
@@ -35,11 +36,6 @@ final class LeaseKeeper<E> {
     LeaseKeeper(String queue, ConsumerSettings settings) {
         this.queue = queue;
         this.settings = settings;
-    }
-
-    /** The tick interval, chosen so that a lease survives one failed extension. */
-    long periodNanos() {
-        return settings.lease().toNanos() / 3;
     }
 
     void add(Collection<HeldDelivery<E>> received) {
@@ -84,7 +80,9 @@ final class LeaseKeeper<E> {
 
     private void sendRelease(HeldDelivery<E> entry) {
         unconfirmed.add(entry);
-        CompletableFuture<Void> release = entry.delivery().releaseAsync();
+        CompletableFuture<?> started = entry.delivery() instanceof WorkerDelivery own ? own.startRelease() : null;
+        CompletableFuture<?> release =
+                started != null ? started : entry.delivery().releaseAsync();
         releasing.put(entry, release);
         var unused = release.whenComplete((done, error) -> {
             releasing.remove(entry);
@@ -130,16 +128,12 @@ final class LeaseKeeper<E> {
         return CompletableFuture.allOf(releasing.values().toArray(CompletableFuture[]::new));
     }
 
-    void tick(long nowNanos) {
+    /** Releases the abandoned deliveries, and repeats the failed releases. */
+    void tick() {
         for (HeldDelivery<E> entry : held) {
-            boolean hung =
-                    entry.processingNanos(nowNanos) > settings.handlingMax().toNanos();
             if (entry.isDropped()) {
                 unreleased.add(entry);
                 held.remove(entry);
-            } else if (!hung
-                    && nowNanos - entry.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
-                extend(entry, nowNanos);
             }
         }
         repeatFailedReleases();
@@ -153,11 +147,35 @@ final class LeaseKeeper<E> {
         }
     }
 
-    private void extend(HeldDelivery<E> entry, long nowNanos) {
-        entry.delivery().extendAsync(settings.lease()).whenComplete((done, error) -> {
-            if (error == null) {
-                entry.extended(nowNanos);
-            } else if (cause(error) instanceof StaleDeliveryException && held.remove(entry)) {
+    /** Sends the renewals that are due, and returns the time until the next call is needed. */
+    long renew(long nowNanos) {
+        long interval = settings.lease().toNanos() / LeaseTimer.RENEWALS_PER_LEASE;
+        List<HeldDelivery<E>> kept = held.stream()
+                .filter(entry -> !entry.isDropped()
+                        && entry.processingNanos(nowNanos)
+                                <= settings.handlingMax().toNanos())
+                .toList();
+        boolean due = kept.stream().anyMatch(entry -> entry.timer().isDue(nowNanos));
+        long wait = interval;
+        for (HeldDelivery<E> entry : kept) {
+            if (due && entry.timer().isDue(nowNanos + interval / 2)) { // early, to share the batch
+                var unused = entry.timer().renew(nowNanos, () -> extend(entry));
+            }
+            wait = Math.min(wait, entry.timer().renewalDue() - nowNanos);
+        }
+        return wait;
+    }
+
+    private CompletableFuture<?> extend(HeldDelivery<E> entry) {
+        Duration lease = settings.lease();
+        CompletableFuture<?> started =
+                entry.delivery() instanceof WorkerDelivery own ? own.startRenewal(lease, lease) : null;
+        CompletableFuture<?> extension =
+                started != null ? started : entry.delivery().extendAsync(lease);
+        return extension.whenComplete((valid, error) -> {
+            boolean stale =
+                    error == null ? Boolean.FALSE.equals(valid) : cause(error) instanceof StaleDeliveryException;
+            if (stale && held.remove(entry)) {
                 if (entry.dropWaiting()) {
                     LOG.info("queue={} {}: the lease expired before a worker was available", queue, entry);
                 } else if (entry.isProcessing()) {
@@ -166,7 +184,7 @@ final class LeaseKeeper<E> {
                             queue,
                             entry);
                 }
-            } // any other failure is retried on the next tick
+            }
         });
     }
 

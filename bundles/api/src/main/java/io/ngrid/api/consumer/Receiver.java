@@ -134,8 +134,10 @@ record Receiver<E>(
         } finally {
             aborted = thread.exit() != ConsumerThread.Abort.NONE;
         }
+        long sentAt = sentAt(received, asked);
         List<HeldDelivery<E>> held = received.stream()
-                .map(delivery -> new HeldDelivery<>(delivery, asked))
+                .map(delivery -> new HeldDelivery<>(
+                        delivery, new LeaseTimer(settings.lease().toNanos(), sentAt)))
                 .toList();
         try {
             leases.add(held);
@@ -153,5 +155,15 @@ record Receiver<E>(
             leases.abandon(held);
             throw e;
         }
+    }
+
+    /** The time for which a receive has waited for an element is not part of the lease, and must not cause a renewal. */
+    private long sentAt(List<Delivery<E>> received, long asked) {
+        if (received.isEmpty() || !(received.get(0) instanceof WorkerDelivery own)) {
+            return asked;
+        }
+        long now = System.nanoTime();
+        long age = new LeaseTimer(settings.lease().toNanos(), 0).validUntil() - own.remainingLeaseNanos();
+        return now - Math.min(age, now - asked);
     }
 }

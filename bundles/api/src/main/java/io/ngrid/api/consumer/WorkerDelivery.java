@@ -1,6 +1,8 @@
 package io.ngrid.api.consumer;
 
 import io.ngrid.api.Delivery;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What NGrid's own deliveries offer to a worker, in addition to {@link Delivery}. Only {@link PendingAck} waits for the cluster. */
@@ -72,4 +74,26 @@ public interface WorkerDelivery {
      */
     @Nullable
     PendingAck startAck(boolean beforeReceive);
+
+    /**
+     * Starts an automatic extension. It overtakes other writes, never blocks, and completes on a thread that runs no application code.
+     *
+     * @param lease the new lease
+     * @param timeout the timeout of the call
+     * @return whether the delivery was valid; null if nothing was started, in which case the caller must use {@link Delivery#extendAsync}
+     * @since 1.10
+     */
+    default @Nullable CompletableFuture<Boolean> startRenewal(Duration lease, Duration timeout) {
+        return null;
+    }
+
+    /**
+     * Starts a release that the application's callbacks cannot block, because the caller also renews leases.
+     *
+     * @return null if nothing was started, in which case the caller must use {@link Delivery#releaseAsync}
+     * @since 1.10
+     */
+    default @Nullable CompletableFuture<?> startRelease() {
+        return null;
+    }
 }

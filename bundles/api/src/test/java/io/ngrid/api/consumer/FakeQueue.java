@@ -229,7 +229,7 @@ public final class FakeQueue {
 
         @Override
         public long remainingLeaseNanos() {
-            throw new UnsupportedOperationException("this queue has no clock");
+            return 0; // this queue has no clock, so workers time the lease from their call
         }
 
         @Override

@@ -19,35 +19,44 @@ class LeaseKeeperTest {
     private List<HeldDelivery<String>> receive(int count, long now) throws InterruptedException {
         List<Delivery<String>> received = orders.queue().receive(count, Duration.ZERO, Duration.ofSeconds(30));
         List<HeldDelivery<String>> held = received.stream()
-                .map(delivery -> new HeldDelivery<>(delivery, now))
+                .map(delivery -> new HeldDelivery<>(delivery, new LeaseTimer(30 * SECOND, now)))
                 .toList();
         keeper.add(held);
         return held;
     }
 
     @Test
-    void extendsRunningAndPrefetchedEveryThirdOfLease() throws Exception {
+    void extendsRunningAndPrefetchedEveryFifthOfLease() throws Exception {
         orders.offer("a", "b");
         receive(2, 0).get(0).begin(0);
-        assertThat(keeper.periodNanos()).isEqualTo(10 * SECOND);
-        keeper.tick(4 * SECOND);
+        assertThat(keeper.renew(4 * SECOND)).isEqualTo(2 * SECOND);
         assertThat(orders.log()).isEmpty();
-        keeper.tick(10 * SECOND);
+        assertThat(keeper.renew(6 * SECOND)).isEqualTo(6 * SECOND);
         assertThat(orders.log()).containsExactlyInAnyOrder("extend a", "extend b");
-        keeper.tick(14 * SECOND);
+        keeper.renew(11 * SECOND);
         assertThat(orders.log()).hasSize(2);
-        keeper.tick(20 * SECOND);
+        keeper.renew(12 * SECOND);
         assertThat(orders.log()).hasSize(4);
     }
 
     @Test
-    void retriesFailedExtensionOnNextTick() throws Exception {
+    void leasesThatAreAlmostDueShareTheBatch() throws Exception {
+        orders.offer("a", "b", "c");
+        receive(1, 0);
+        receive(1, 3 * SECOND);
+        receive(1, 4 * SECOND);
+        assertThat(keeper.renew(6 * SECOND)).isEqualTo(4 * SECOND);
+        assertThat(orders.log()).containsExactlyInAnyOrder("extend a", "extend b");
+    }
+
+    @Test
+    void retriesFailedExtension() throws Exception {
         orders.offer("a");
         receive(1, 0);
         orders.failNext(new NoQuorumException("not executed: no leader"));
-        keeper.tick(10 * SECOND);
+        keeper.renew(10 * SECOND);
         assertThat(orders.log()).isEmpty();
-        keeper.tick(11 * SECOND);
+        keeper.renew(11 * SECOND);
         assertThat(orders.log()).containsExactly("extend a");
     }
 
@@ -58,9 +67,9 @@ class LeaseKeeperTest {
         orders.failNext(new NoQuorumException("not executed: no leader"));
         orders.failNext(new OperationTimeoutException("outcome unknown: no answer"));
         keeper.release(held);
-        keeper.tick(10 * SECOND);
+        keeper.tick();
         assertThat(orders.log()).isEmpty();
-        keeper.tick(20 * SECOND);
+        keeper.tick();
         assertThat(orders.log()).containsExactly("release a");
     }
 
@@ -68,10 +77,10 @@ class LeaseKeeperTest {
     void stopsExtendingForHungListener() throws Exception {
         orders.offer("a");
         receive(1, 0).get(0).begin(0);
-        keeper.tick(3600 * SECOND);
+        keeper.renew(3600 * SECOND);
         assertThat(orders.log()).containsExactly("extend a");
-        keeper.tick(3601 * SECOND);
-        keeper.tick(3700 * SECOND);
+        keeper.renew(3601 * SECOND);
+        keeper.renew(3700 * SECOND);
         assertThat(orders.log()).hasSize(1);
     }
 
@@ -81,7 +90,7 @@ class LeaseKeeperTest {
         List<HeldDelivery<String>> held = receive(2, 0);
         held.get(0).begin(0);
         orders.expireLeases();
-        keeper.tick(10 * SECOND);
+        keeper.renew(10 * SECOND);
         assertThat(held.get(0).isProcessing()).isTrue();
         assertThat(held.get(1).begin(10 * SECOND)).isFalse();
         assertThat(keeper.all()).isEmpty();

@@ -47,7 +47,8 @@ class ReceiverTest {
 
     private List<HeldDelivery<String>> hold(int count) throws InterruptedException {
         return orders.queue().receive(count, Duration.ZERO, AUTO.lease()).stream()
-                .map(delivery -> new HeldDelivery<>(delivery, 0))
+                .map(delivery ->
+                        new HeldDelivery<>(delivery, new LeaseTimer(AUTO.lease().toNanos(), 0)))
                 .toList();
     }
 

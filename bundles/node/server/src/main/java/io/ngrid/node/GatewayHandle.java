@@ -1,6 +1,7 @@
 package io.ngrid.node;
 
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
@@ -15,6 +16,7 @@ import io.ngrid.node.client.queue.FollowerWatch;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
@@ -264,5 +266,14 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public void flush() {
         client().calls().flush();
+    }
+
+    @Override
+    public CompletableFuture<?> renewClaims(String key, Duration lease) {
+        Codec<String> text = Codecs.string();
+        MapAction.Put put = new MapAction.Put(
+                CLAIMS, text.encode(key), text.encode(id().toString()), MapAction.Condition.ALWAYS, 0);
+        return client().calls()
+                .renew(new MapAction.PutWithTtl(put, lease.toNanos()), Math.max(lease.toNanos(), parts.timeoutNanos));
     }
 }

@@ -119,9 +119,7 @@ class NodeHandle implements NGridNode, GatewayHost {
 
     @Override
     public boolean canServe() {
-        NodeStatus.QuorumView quorums = status().quorums();
-        // A full disk blocks writes, but consumers must still be able to start and drain the queues.
-        return NGridNode.super.canServe() && (quorums.writesAllowed() || quorums.isEnough());
+        return parts.canServe();
     }
 
     @Override

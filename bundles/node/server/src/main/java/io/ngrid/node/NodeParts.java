@@ -1,6 +1,7 @@
 package io.ngrid.node;
 
 import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeState;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.client.Application;
@@ -22,6 +23,7 @@ import io.ngrid.spi.held.HeldEntries;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
+import io.ngrid.spi.view.NodeStatus;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -81,7 +83,8 @@ final class NodeParts {
         this.leases = new ClusterLeases(
                 client,
                 timeoutNanos,
-                () -> Objects.requireNonNull(engine.status()).clusterId());
+                () -> Objects.requireNonNull(engine.status()).clusterId(),
+                this::canServe);
         this.held = new HeldEntries(
                 "ngrid-" + config.nodeId() + "-held-entries", () -> leases, System::nanoTime, callbacks);
         this.clients = new BundleClients(client, callbacks, held, timeoutNanos);
@@ -112,6 +115,13 @@ final class NodeParts {
                 "started node={} version={}",
                 config.nodeId(),
                 Objects.requireNonNull(engine.status()).version());
+    }
+
+    boolean canServe() {
+        NodeStatus status = Objects.requireNonNull(engine.status());
+        // A full disk blocks writes, but consumers must still be able to start and drain the queues.
+        return (status.state() == NodeState.LEADER || status.state() == NodeState.FOLLOWER)
+                && (status.quorums().writesAllowed() || status.quorums().isEnough());
     }
 
     private void statusChanged() {

@@ -293,7 +293,7 @@ class LocksTest {
         GridClient client = (GridClient) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {GridClient.class},
-                (proxy, method, args) -> method.getName().equals("write")
+                (proxy, method, args) -> List.of("write", "renew").contains(method.getName())
                         ? writes.apply((Action) args[0], () -> parts.client.write((Action) args[0], parts.timeoutNanos))
                         : method.invoke(parts.client, args));
         NodeLocks locks = new NodeLocks(node.id(), client, parts.timeoutNanos, parts.listenerThreads, clock);

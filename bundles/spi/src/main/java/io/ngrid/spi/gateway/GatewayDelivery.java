@@ -1,6 +1,9 @@
 package io.ngrid.spi.gateway;
 
-/** Implemented by the deliveries of a {@link GatewayNode}. Below feature level 11, its methods return 0 and false. */
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Implemented by the deliveries of a {@link GatewayNode}. Below feature level 11, its lookups return 0 and false. */
 public interface GatewayDelivery {
     /** From this number of lost deliveries, an element is leased alone, and the expiry of its lease can count an attempt [Q45]. */
     int SUSPECT_LOSSES = 3;
@@ -18,4 +21,13 @@ public interface GatewayDelivery {
      * @return true if the element never expires
      */
     boolean neverExpires();
+
+    /**
+     * See {@link io.ngrid.api.consumer.WorkerDelivery#startRenewal}.
+     *
+     * @param lease the new lease
+     * @param timeout the timeout of the call
+     * @return whether the delivery was valid
+     */
+    CompletableFuture<Boolean> startRenewal(Duration lease, Duration timeout);
 }

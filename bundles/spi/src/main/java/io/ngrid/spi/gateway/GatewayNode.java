@@ -233,4 +233,13 @@ public interface GatewayNode extends NGridNode {
 
     /** Sends the settlements that wait for the next call. */
     void flush();
+
+    /**
+     * Writes this node's ID to an entry of {@link #CLAIMS}, as an automatic renewal [R7]. Never blocks, and has no effect if the map is missing.
+     *
+     * @param key the key of the gateway's heartbeat
+     * @param lease its time to live
+     * @return completes on a thread that must not block
+     */
+    CompletableFuture<?> renewClaims(String key, Duration lease);
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -134,7 +135,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
             synchronized (this) {
                 updating = false;
             }
-            removeIfClosed();
+            removeIfClosed(Runnable::run);
         }
     }
 
@@ -175,12 +176,12 @@ final class EntryHandle<V> implements HeldEntry<V> {
             notices.forEach(LossNotice::cancel);
         }
         owner.forget(this);
-        removeIfClosed();
+        removeIfClosed(Runnable::run);
         return wasHeld ? removed : CompletableFuture.completedFuture(false);
     }
 
     /** Starts the next attempt to remove a closed entry, unless a write is in flight or there is no node. */
-    void removeIfClosed() {
+    void removeIfClosed(Executor sender) {
         EntryLeases node = all.nodes.current();
         Lease last;
         synchronized (this) {
@@ -195,6 +196,10 @@ final class EntryHandle<V> implements HeldEntry<V> {
             removing = true;
             last = lease;
         }
+        sender.execute(() -> remove(node, last));
+    }
+
+    private void remove(EntryLeases node, Lease last) {
         var unused = node.remove(map, last).whenComplete((result, error) -> {
             if (error == null) {
                 removed.complete(true);

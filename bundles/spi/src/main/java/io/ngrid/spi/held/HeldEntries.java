@@ -5,9 +5,11 @@ import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.LogLimiter;
 import io.ngrid.spi.callback.TaskTimer;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -35,8 +37,12 @@ public final class HeldEntries implements AutoCloseable {
     final Nodes nodes;
     final LongSupplier clock;
     final TaskTimer timer;
+    /** Repeats removals, which block while the node has too many pending calls and must not delay renewals. */
+    final TaskTimer removals;
+
     final CallbackExecutor callbacks;
     private final LogLimiter losses = new LogLimiter(60);
+    private final Set<LossNotice> failedNotices = new LinkedHashSet<>(); // only on the timer
 
     // Guarded by this.
     private final Map<String, MapRenewal> maps = new HashMap<>();
@@ -54,16 +60,33 @@ public final class HeldEntries implements AutoCloseable {
         this.clock = clock;
         this.callbacks = callbacks;
         this.timer = new TaskTimer(threadName);
+        this.removals = new TaskTimer(threadName + "-removals");
     }
 
     /** Returns false if this instance is closed. */
     synchronized boolean add(EntryHandle<?> entry) {
+        startTicking();
+        maps.computeIfAbsent(entry.map, map -> new MapRenewal(map, this)).add(entry);
+        return !closed;
+    }
+
+    private synchronized void startTicking() {
         if (!ticking) {
             timer.schedule(TICK_NANOS, this::tick);
             ticking = true;
         }
-        maps.computeIfAbsent(entry.map, map -> new MapRenewal(map, this)).add(entry);
-        return !closed;
+    }
+
+    void retry(LossNotice notice) {
+        timer.schedule(0, () -> {
+            startTicking();
+            failedNotices.add(notice);
+        });
+    }
+
+    boolean canServe() {
+        EntryLeases node = nodes.current();
+        return node != null && node.canServe();
     }
 
     /** An outage loses all entries at once, so the number of warnings is limited. */
@@ -78,6 +101,9 @@ public final class HeldEntries implements AutoCloseable {
     private void tick() {
         try {
             maps().forEach(MapRenewal::tick);
+            boolean serving = canServe();
+            long now = System.nanoTime();
+            failedNotices.removeIf(notice -> notice.retryIfDue(serving, now));
         } catch (RuntimeException e) { // the timer itself repeats a task that runs out of memory
             scheduleNext();
             throw e;
@@ -87,7 +113,7 @@ public final class HeldEntries implements AutoCloseable {
 
     private synchronized void scheduleNext() {
         maps.values().removeIf(MapRenewal::isEmpty);
-        ticking = !maps.isEmpty();
+        ticking = !maps.isEmpty() || !failedNotices.isEmpty();
         if (ticking) {
             timer.schedule(TICK_NANOS, this::tick);
         }
@@ -112,5 +138,6 @@ public final class HeldEntries implements AutoCloseable {
         }
         EntryHandle.closeAll(maps().stream().flatMap(MapRenewal::entries).toList(), 1);
         timer.close();
+        removals.close();
     }
 }

@@ -19,6 +19,11 @@ final class LossNotice {
     private volatile boolean cancelled;
     private volatile @Nullable Thread running;
 
+    // The timer and the callback's thread use these in turns.
+    private long delaySeconds;
+    private long failedAt;
+    private boolean sawOutage;
+
     LossNotice(EntryOwner owner, String map, Runnable callback) {
         this.owner = owner;
         this.map = map;
@@ -27,7 +32,7 @@ final class LossNotice {
 
     void start() {
         if (!started) {
-            schedule(0);
+            owner.all.timer.schedule(0, this::submit);
             started = true;
         }
     }
@@ -39,16 +44,22 @@ final class LossNotice {
         }
     }
 
-    private void schedule(long delaySeconds) {
-        long caller = -1L
-                - System.identityHashCode(
-                        owner); // unlike any thread ID, so that a blocked callback isolates only this owner
-        owner.all.timer.schedule(
-                TimeUnit.SECONDS.toNanos(delaySeconds),
-                () -> owner.all.callbacks.execute(caller, 0, () -> run(delaySeconds)));
+    /** Repeats a failed callback after its delay, or as soon as an outage has ended. Returns whether it did. */
+    boolean retryIfDue(boolean serving, long now) {
+        sawOutage |= !serving;
+        boolean due = (sawOutage && serving) || now - failedAt >= TimeUnit.SECONDS.toNanos(delaySeconds);
+        if (due) {
+            submit();
+        }
+        return due;
     }
 
-    private void run(long delaySeconds) {
+    private void submit() {
+        // The caller differs from any thread ID, so that a blocked callback isolates only this owner.
+        owner.all.callbacks.execute(-1L - System.identityHashCode(owner), 0, this::run);
+    }
+
+    private void run() {
         if (cancelled || owner.hasEnded()) {
             return;
         }
@@ -56,11 +67,15 @@ final class LossNotice {
         ClassLoader loader = thread.getContextClassLoader();
         running = thread;
         try {
+            sawOutage = !owner.all.canServe();
             thread.setContextClassLoader(callback.getClass().getClassLoader());
             callback.run();
         } catch (Throwable e) {
-            OutOfMemory.retry(() -> schedule(Math.min(Math.max(1, 2 * delaySeconds), MAX_DELAY_SECONDS)));
-            if (delaySeconds == 0) {
+            boolean first = delaySeconds == 0;
+            delaySeconds = Math.min(Math.max(1, 2 * delaySeconds), MAX_DELAY_SECONDS);
+            failedAt = System.nanoTime();
+            OutOfMemory.retry(() -> owner.all.retry(this));
+            if (first) {
                 LOG.warn(
                         "event=listener_failed map={}: the callback for a lost entry is repeated until it succeeds",
                         map,

@@ -2,6 +2,7 @@ package io.ngrid.spi.held;
 
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
+import io.ngrid.api.consumer.LeaseTimer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Renews the held entries of one map in rounds. A round is one write, and the shortest lease determines the interval. */
 final class MapRenewal {
-    /** An entry thus survives an outage of about four fifths of its lease. */
-    private static final int RENEWALS_PER_LEASE = 5;
     /** Limits the work between two rounds. */
     private static final int CHECKS_PER_TICK = 1_000;
     /** Half the limit of an operation. A round with more keys takes several writes. */
@@ -30,22 +29,22 @@ final class MapRenewal {
     private final String map;
     private final HeldEntries all;
     private final Set<EntryHandle<?>> entries = ConcurrentHashMap.newKeySet();
+    private final LeaseTimer rounds;
     private long shortestLease = Long.MAX_VALUE; // guarded by this
 
     // Only on the timer.
     private Iterator<EntryHandle<?>> unchecked = Collections.emptyIterator();
-    private CompletableFuture<?> round = CompletableFuture.completedFuture(true);
-    private long roundStart;
 
     MapRenewal(String map, HeldEntries all) {
         this.map = map;
         this.all = all;
-        this.roundStart = all.clock.getAsLong();
+        this.rounds = new LeaseTimer(shortestLease, all.clock.getAsLong());
     }
 
     synchronized void add(EntryHandle<?> entry) {
         entries.add(entry);
         shortestLease = Math.min(shortestLease, entry.leaseNanos());
+        rounds.setLease(shortestLease);
     }
 
     Stream<EntryHandle<?>> entries() {
@@ -59,25 +58,22 @@ final class MapRenewal {
     void tick() {
         EntryLeases node = all.nodes.current();
         long now = all.clock.getAsLong();
-        boolean due = round.isCompletedExceptionally() || (round.isDone() && now - roundStart >= interval());
-        if (due && node != null && !node.clusterId().isEmpty()) {
-            long interval = recomputeInterval();
+        if (rounds.isDue(now) && node != null && !node.clusterId().isEmpty()) {
+            long shortest = recomputeShortestLease();
             // An entry with a longer lease is left out if the next round is early enough for it.
-            round = renew(node, entry -> entry.age() + interval >= entry.leaseNanos() / RENEWALS_PER_LEASE, 0);
-            roundStart = now;
+            Predicate<EntryHandle<?>> due =
+                    entry -> entry.age() >= (entry.leaseNanos() - shortest) / LeaseTimer.RENEWALS_PER_LEASE;
+            var unused = rounds.renew(now, () -> renew(node, due, 0));
         }
         checkSome(node);
     }
 
-    private synchronized long interval() {
-        return shortestLease / RENEWALS_PER_LEASE;
-    }
-
-    private synchronized long recomputeInterval() {
+    private synchronized long recomputeShortestLease() {
         entries.removeIf(EntryHandle::isFinished);
         shortestLease =
                 entries.stream().mapToLong(EntryHandle::leaseNanos).min().orElse(Long.MAX_VALUE);
-        return interval();
+        rounds.setLease(shortestLease);
+        return shortestLease;
     }
 
     private void checkSome(@Nullable EntryLeases node) {
@@ -89,7 +85,7 @@ final class MapRenewal {
             if (entry.isFinished()) {
                 unchecked.remove();
             } else if (entry.validLease(node) == null) {
-                entry.removeIfClosed();
+                entry.removeIfClosed(removal -> all.removals.schedule(0, removal));
             }
         }
     }

@@ -6,13 +6,13 @@ import io.ngrid.amqp.link.Client;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,11 +23,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the leases of one consumer, and renews them until they are settled. Use it only on the connection's loop. */
 final class Leases implements PrefetchWindow.Held {
-    private static final int RENEWALS_PER_LEASE = 3;
     /** A longer lease would keep the messages of a dead node's clients for more than 15 s. */
     private static final Duration MAX_LEASE = Duration.ofSeconds(10);
 
@@ -35,8 +35,6 @@ final class Leases implements PrefetchWindow.Held {
 
     /** The room for the names and the ID in the text of a holder. */
     private static final int MAX_VARIABLE = 160;
-
-    private static final Duration RETRY = Duration.ofMillis(250);
 
     private final Client client;
     private final NodeAccess grid;
@@ -55,12 +53,16 @@ final class Leases implements PrefetchWindow.Held {
     /** Set from the start of a renewal until one succeeds. */
     private @Nullable Future<?> overdue;
 
+    /** Null while there is nothing to renew. */
+    private @Nullable Future<?> nextRenewal;
+
+    private LeaseTimer timer;
+
     private long groupReturns;
     private int suspects;
     private int untaken;
     private int settling;
     private long untakenBytes;
-    private boolean renewing;
     private boolean closed;
 
     Leases(Client client, NodeAccess grid, Feed feed, Runnable onRevoked) {
@@ -68,6 +70,7 @@ final class Leases implements PrefetchWindow.Held {
         this.client = client;
         this.grid = grid;
         this.feed = feed;
+        this.timer = newTimer(client);
         GatewayNode node = grid.node();
         String id = "amqp-" + client.id() + (node == null ? "" : "@" + node.id().value());
         int max = Math.min(MAX_NAME, (MAX_VARIABLE - id.length()) / 2);
@@ -97,8 +100,9 @@ final class Leases implements PrefetchWindow.Held {
         if (lease.group != null) {
             groups.computeIfAbsent(lease.group, group -> new TreeMap<>()).put(delivery.sequence(), lease);
         }
-        if (!renewing) {
-            renewAfter(interval());
+        if (nextRenewal == null) {
+            timer = newTimer(client);
+            scheduleRenewal();
         }
         return lease;
     }
@@ -254,20 +258,24 @@ final class Leases implements PrefetchWindow.Held {
         }
     }
 
-    private Duration interval() {
-        return duration(client).dividedBy(RENEWALS_PER_LEASE);
+    private static LeaseTimer newTimer(Client client) {
+        return new LeaseTimer(duration(client).toNanos(), client.loop().nanoTime());
     }
 
-    private void renewAfter(Duration delay) {
-        renewing = true;
-        var unused = client.loop().schedule(delay, this::renew);
+    private void scheduleRenewal() {
+        Future<?> previous = nextRenewal;
+        long nanos = Math.max(0, timer.renewalDue() - client.loop().nanoTime());
+        nextRenewal = client.loop().schedule(Duration.ofNanos(nanos), this::renew);
+        if (previous != null) {
+            previous.cancel(false);
+        }
     }
 
     private void renew() {
+        nextRenewal = null;
         // Renewing an ended lease again would excuse the expiries of later holders [Q45].
         List<Lease> all = held.stream().filter(lease -> !lease.ended).toList();
         if (all.isEmpty()) {
-            renewing = false;
             cancelOverdue();
             return;
         }
@@ -278,19 +286,11 @@ final class Leases implements PrefetchWindow.Held {
                 onRevoked.run();
             });
         }
-        List<CompletableFuture<?>> calls = new ArrayList<>();
-        for (int first = 0; first < all.size(); first += NGridNode.MAX_PARTS) {
-            calls.add(renew(all.subList(first, Math.min(all.size(), first + NGridNode.MAX_PARTS))));
-        }
-        var unused = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-                .whenCompleteAsync(
-                        (ignored, failure) -> {
-                            if (failure == null) {
-                                cancelOverdue();
-                            }
-                            renewAfter(failure == null ? interval() : RETRY);
-                        },
-                        client.loop());
+        var unused = timer.renew(
+                        client.loop().nanoTime(),
+                        () -> grid.renew(node -> extend(node, all)).thenAcceptAsync(this::renewed, client.loop()))
+                .whenCompleteAsync((ignored, failure) -> scheduleRenewal(), client.loop());
+        scheduleRenewal();
     }
 
     private void cancelOverdue() {
@@ -300,20 +300,26 @@ final class Leases implements PrefetchWindow.Held {
         }
     }
 
-    private CompletableFuture<?> renew(List<Lease> leases) {
-        Map<Delivery<byte[]>, Lease> byDelivery = new IdentityHashMap<>();
-        leases.forEach(lease -> byDelivery.put(lease.delivery, lease));
-        List<Delivery<byte[]>> deliveries = List.copyOf(byDelivery.keySet());
+    /** Runs outside the loop. The result lists the leases that have ended. */
+    private CompletableFuture<List<Lease>> extend(GatewayNode node, List<Lease> leases) {
         Duration duration = duration(client);
-        return grid.call(deliveries.size(), node -> feed.queue(node).extendAllAsync(deliveries, duration))
-                .thenAcceptAsync(
-                        stale -> {
-                            stale.forEach(delivery -> ended(Objects.requireNonNull(byDelivery.get(delivery))));
-                            if (!stale.isEmpty()) {
-                                onRevoked.run();
-                            }
-                        },
-                        client.loop());
+        DistributedQueue<byte[]> queue = feed.queue(node);
+        List<CompletableFuture<Boolean>> valid = leases.stream()
+                .map(lease -> ((GatewayDelivery) queue.resume(lease.delivery)).startRenewal(duration, MAX_LEASE))
+                .toList();
+        return CompletableFuture.allOf(valid.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> IntStream.range(0, leases.size())
+                        .filter(i -> !valid.get(i).join())
+                        .mapToObj(leases::get)
+                        .toList());
+    }
+
+    private void renewed(List<Lease> stale) {
+        cancelOverdue();
+        stale.forEach(this::ended);
+        if (!stale.isEmpty()) {
+            onRevoked.run();
+        }
     }
 
     /**

@@ -169,6 +169,7 @@ final class Claim {
 
     private synchronized boolean restore(GatewayNode node) {
         ClaimTable table = claims.table(node);
+        table.create();
         return released || table.read(key).holders().tokens().contains(token) || join(table);
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * The map in which all servers record their claims. A holder counts only while its server has a heartbeat, an entry that expires.
- * A crash, backup or restore therefore leaves nothing that lasts. All methods block, except {@link #exists} and {@link #local}.
+ * A crash, backup or restore therefore leaves nothing that lasts. All methods block, except {@link #exists}, {@link #beat} and {@link #local}.
  */
 final class ClaimTable {
     static final String NAME = GatewayNode.CLAIMS;
@@ -62,8 +62,9 @@ final class ClaimTable {
         }
     }
 
-    void beat() {
-        map.put(HEARTBEAT + server, node.id().toString(), LEASE);
+    /** A put rather than a touch, because other servers take a new version as proof that this one is alive. */
+    CompletableFuture<?> beat() {
+        return node.renewClaims(HEARTBEAT + server, LEASE);
     }
 
     /** Frees all claims of this server. */

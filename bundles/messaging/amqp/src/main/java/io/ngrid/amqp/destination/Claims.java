@@ -2,11 +2,13 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.api.NGridException;
+import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -18,20 +20,20 @@ import org.slf4j.LoggerFactory;
  */
 final class Claims implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
-    private static final long BEAT_NANOS = ClaimTable.LEASE.toNanos() / 4;
 
     private final Grid grid;
     private final String server = Digests.shortHex(UUID.randomUUID().toString());
     private final AtomicLong numbers = new AtomicLong();
     private final Map<String, Claim> held = new ConcurrentHashMap<>();
     private final TaskTimer timer = new TaskTimer("ngrid-amqp-heartbeat");
+    private final LeaseTimer beats = new LeaseTimer(ClaimTable.LEASE.toNanos(), System.nanoTime());
 
     Claims(Grid grid) {
         this.grid = grid;
     }
 
     void start() {
-        timer.repeat(BEAT_NANOS, this::beat);
+        timer.repeat(LeaseTimer.RETRY_NANOS, this::beatIfDue);
     }
 
     /**
@@ -63,18 +65,26 @@ final class Claims implements AutoCloseable {
         return new ClaimTable(node, server, this::isHeld);
     }
 
-    private void beat() {
+    private void beatIfDue() {
         try {
-            GatewayNode node = grid.serving();
-            if (node != null && held.values().stream().anyMatch(Claim::isAcquired)) {
-                ClaimTable table = table(node);
-                table.create();
-                table.beat();
-                held.values().forEach(claim -> claim.check(table));
+            long now = System.nanoTime();
+            GatewayNode node = beats.isDue(now) ? grid.serving() : null;
+            if (node != null) {
+                var unused = beats.renew(now, () -> beat(node));
             }
         } catch (RuntimeException | OutOfMemoryError e) {
             LOG.debug("The heartbeat of the AMQP server failed, and is repeated", e);
         }
+    }
+
+    private CompletableFuture<?> beat(GatewayNode node) {
+        if (held.values().stream().noneMatch(Claim::isAcquired)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        ClaimTable table = table(node);
+        return table.beat()
+                .thenRunAsync(
+                        () -> held.values().forEach(claim -> claim.check(table)), checks -> timer.schedule(0, checks));
     }
 
     @Override

@@ -131,6 +131,14 @@ public final class Grid implements NodeAccess, AutoCloseable {
         return new Call<>(starters, operation, Grid::isUnavailable).start(node -> count <= MAX_QUICK);
     }
 
+    @Override
+    public <T> CompletableFuture<T> renew(Function<GatewayNode, CompletableFuture<T>> renewals) {
+        GatewayNode node = serving();
+        return node == null
+                ? CompletableFuture.failedFuture(new NoQuorumException("not executed: no node can serve"))
+                : CompletableFuture.completedFuture(node).thenComposeAsync(renewals, task -> timer.schedule(0, task));
+    }
+
     /**
      * Like {@link #call(Function)}, for a function that converts messages and stores them.
      *

@@ -18,6 +18,9 @@ public interface NodeAccess {
     <T extends @Nullable Object> CompletableFuture<T> call(
             int count, Function<GatewayNode, CompletableFuture<T>> operation);
 
+    /** Runs a function that starts renewals, on a thread that no other call can block. It fails instead of waiting for a node that can serve. */
+    <T> CompletableFuture<T> renew(Function<GatewayNode, CompletableFuture<T>> renewals);
+
     /** Like {@link Grid#catchUp}, but may wait briefly, so that several callers share one leader read. */
     CompletableFuture<GatewayNode> sharedCatchUp();
 }

@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.NodeAccess;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.Settlement;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node with one queue. Its settlements and leader reads stay in flight until the test answers them. */
@@ -33,14 +37,18 @@ final class ScriptedNode implements NodeAccess {
     final List<Call> calls = new ArrayList<>();
     final CompletableFuture<GatewayNode> caughtUp = new CompletableFuture<>();
     CompletableFuture<?> verification = CompletableFuture.completedFuture(true);
+    Supplier<CompletableFuture<Boolean>> renewals = () -> CompletableFuture.completedFuture(true);
     String queueName = "orders";
     boolean holdsDeadLetters;
     long readyCount;
     int flushes;
 
     Feed feed() {
-        Object renewingQueue = Stubs.of(
-                DistributedQueue.class, (extendAllAsync, arguments) -> CompletableFuture.completedFuture(List.of()));
+        Object renewable = Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Delivery.class, GatewayDelivery.class},
+                (proxy, startRenewal, arguments) -> renewals.get());
+        Object renewingQueue = Stubs.of(DistributedQueue.class, (resume, arguments) -> renewable);
         return Stubs.of(Feed.class, (method, arguments) -> switch (method) {
             case "name" -> queueName;
             case "topic" -> "";
@@ -75,6 +83,11 @@ final class ScriptedNode implements NodeAccess {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> call(
             int count, Function<GatewayNode, CompletableFuture<T>> operation) {
+        return operation.apply(node());
+    }
+
+    @Override
+    public <T> CompletableFuture<T> renew(Function<GatewayNode, CompletableFuture<T>> operation) {
         return operation.apply(node());
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.node.client.lock;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
@@ -27,7 +28,7 @@ final class LockRuntime {
 
     private final TaskTimer sender;
 
-    /** Separate from the sender, which blocks while the node has too many pending calls. */
+    /** Separate from the sender of releases, which blocks while the node has too many pending calls. */
     private final TaskTimer timer;
 
     LockRuntime(
@@ -51,11 +52,6 @@ final class LockRuntime {
         Thread thread = Threads.daemon("ngrid-" + node + "-" + name, body);
         thread.setContextClassLoader(LockRuntime.class.getClassLoader());
         return thread;
-    }
-
-    /** Schedules a task that submits a call. */
-    TaskTimer.Task send(long delayNanos, Runnable task) {
-        return sender.schedule(delayNanos, task);
     }
 
     /** Schedules a task that does not block. */

@@ -2,9 +2,10 @@ package io.ngrid.node.client.lock;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.HeldLock;
-import io.ngrid.node.client.GridClient.WriteResult;
+import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.node.client.LossCallback;
 import io.ngrid.node.command.LockAction;
-import io.ngrid.node.command.Result;
+import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.callback.Uninterruptibly;
@@ -25,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RenewedLock implements HeldLock {
     private static final Logger LOG = LoggerFactory.getLogger(RenewedLock.class);
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Timers stand still while the machine is suspended, so the lease is checked at least this often. */
     private static final long CHECK_NANOS = Waits.SECOND;
@@ -43,7 +43,6 @@ final class RenewedLock implements HeldLock {
     private final List<LossCallback> callbacks = new ArrayList<>();
     private Runnable onEnd = NOTHING;
     private TaskTimer.@Nullable Task renewal;
-    private long renewalNanoTime;
     private TaskTimer.@Nullable Task nextCheck;
     private boolean lost;
     private boolean released;
@@ -63,7 +62,8 @@ final class RenewedLock implements HeldLock {
      */
     synchronized void start(Runnable ended) {
         try {
-            schedule();
+            scheduleRenewal();
+            scheduleCheck();
         } catch (Error e) {
             cancelTimers();
             throw e;
@@ -71,23 +71,23 @@ final class RenewedLock implements HeldLock {
         onEnd = ended;
     }
 
-    private void schedule() {
-        long now = runtime.leaseClock.getAsLong();
-        renewAfter(timer.renewalDue() - now);
-        scheduleCheck(now);
+    private synchronized void scheduleRenewal() {
+        if (!lost && !released) {
+            long nanos = timer.renewalDue() - runtime.leaseClock.getAsLong();
+            TaskTimer.Task next = runtime.after(nanos, this::renew); // first, so that a failure keeps the old one [D5]
+            cancel(renewal);
+            renewal = next;
+        }
     }
 
-    private void renewAfter(long nanos) {
-        TaskTimer.Task next = runtime.send(nanos, this::renew); // first, so that a failure keeps the old one [D5]
-        cancel(renewal);
-        renewal = next;
-        renewalNanoTime = Waits.deadline(nanos);
-    }
-
-    private void scheduleCheck(long now) {
-        TaskTimer.Task next = runtime.after(Math.min(timer.validUntil() - now, CHECK_NANOS), this::check);
-        cancel(nextCheck);
-        nextCheck = next;
+    private synchronized void scheduleCheck() {
+        if (!lost && !released) {
+            long now = runtime.leaseClock.getAsLong();
+            if (timer.isDue(now)) { // a suspend has delayed it
+                scheduleRenewal();
+            }
+            nextCheck = runtime.after(Math.min(timer.validUntil() - now, CHECK_NANOS), this::check);
+        }
     }
 
     private void cancelTimers() {
@@ -103,68 +103,35 @@ final class RenewedLock implements HeldLock {
 
     private void check() {
         if (!isHeld()) {
-            expire();
+            loseUnexpectedly(
+                    "no renewal was acknowledged in time; this node was cut off from the cluster, overloaded, paused"
+                            + " or suspended");
         } else if (runtime.waiters.isBroken(name, token)) {
             loseUnexpectedly("an operator has broken it");
         } else {
-            continueChecking();
+            scheduleCheck();
         }
-    }
-
-    private synchronized void continueChecking() {
-        if (lost || released) {
-            return;
-        }
-        long now = runtime.leaseClock.getAsLong();
-        boolean delayedBySuspend = now - timer.renewalDue() >= 0 && renewalNanoTime - System.nanoTime() > RETRY_NANOS;
-        if (delayedBySuspend) {
-            renewAfter(0);
-        }
-        scheduleCheck(now);
-    }
-
-    private void expire() {
-        loseUnexpectedly(
-                "no renewal was acknowledged in time; this node was cut off from the cluster, overloaded, paused"
-                        + " or suspended");
     }
 
     private void renew() {
-        long sentAt = runtime.leaseClock.getAsLong();
-        long remaining = remainingNanos();
-        if (remaining <= 0) {
-            expire();
-            return;
-        }
-        var unused = runtime.client
-                .write(new LockAction.Renew(name, token, leaseNanos), remaining)
-                .whenComplete((response, error) -> onResponse(sentAt, response));
-    }
-
-    /** The future that calls this would swallow an error, and no further renewal would be sent [D5]. */
-    private void onResponse(long sentAt, @Nullable WriteResult response) {
-        while (true) {
-            try {
-                answered(sentAt, response);
-                return;
-            } catch (Error e) {
-                OutOfMemory.backOff(e);
-            }
+        long now = runtime.leaseClock.getAsLong();
+        if (isHeld()) {
+            var unused = timer.renew(
+                            now,
+                            () -> runtime.client
+                                    .renew(new LockAction.Renew(name, token, leaseNanos), leaseNanos)
+                                    .thenAccept(response -> answered(now, response.flag())))
+                    .whenComplete((done, failure) -> scheduleRenewal());
+            scheduleRenewal();
         }
     }
 
     /** Runs on a lane. */
-    private synchronized void answered(long sentAt, @Nullable WriteResult response) {
-        if (lost || released) {
-            return;
-        }
-        if (response == null || !(response.result() instanceof Result.Flag renewed)) {
-            renewAfter(RETRY_NANOS);
-        } else if (renewed.value()) {
+    private synchronized void answered(long sentAt, boolean renewed) {
+        if (renewed) {
             timer.acknowledged(sentAt, runtime.leaseClock.getAsLong());
-            schedule();
         } else {
-            renewal = runtime.after(
+            runtime.after(
                     0,
                     () -> loseUnexpectedly(
                             "the cluster refused its renewal: its lease has expired, or an operator has broken it"));
@@ -188,13 +155,23 @@ final class RenewedLock implements HeldLock {
             Runnable ended = onEnd;
             notify = () -> {
                 ended.run();
-                waiting.forEach(LossCallback::start);
+                waiting.forEach(this::report);
             };
             lost = true; // after the allocations, so that a call that fails can be repeated [D5]
             end();
         }
         OutOfMemory.retry(notify);
         return true;
+    }
+
+    /** If no thread is available, the timer tries again until one is. */
+    private void report(LossCallback callback) {
+        try {
+            callback.report(1);
+        } catch (OutOfMemoryError e) {
+            runtime.after(LeaseTimer.RETRY_NANOS, () -> callback.report(1));
+            LOG.warn("event=listener_failed lock={}: cannot start a thread to report its loss; retrying", name, e);
+        }
     }
 
     private Runnable end() {
@@ -223,10 +200,6 @@ final class RenewedLock implements HeldLock {
         return timer.expiry() - runtime.leaseClock.getAsLong();
     }
 
-    private synchronized long remainingNanos() {
-        return lost || released ? 0 : timer.validUntil() - runtime.leaseClock.getAsLong();
-    }
-
     @Override
     public String name() {
         return name;
@@ -249,7 +222,9 @@ final class RenewedLock implements HeldLock {
 
     @Override
     public void onLost(Runnable callback) {
-        LossCallback added = new LossCallback(runtime, name, Objects.requireNonNull(callback, "callback"));
+        ListenerThread.Call once = Objects.requireNonNull(callback, "callback")::run;
+        LossCallback added =
+                new LossCallback(runtime.listenerThreads, "lock-" + name, callback, () -> OutOfMemory.call(once));
         synchronized (this) {
             if (released) {
                 return;
@@ -259,7 +234,7 @@ final class RenewedLock implements HeldLock {
                 return;
             }
         }
-        added.start();
+        report(added);
     }
 
     /** Releases the lock in the background. */

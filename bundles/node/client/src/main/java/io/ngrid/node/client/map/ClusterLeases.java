@@ -12,6 +12,7 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -20,12 +21,20 @@ public final class ClusterLeases implements EntryLeases {
     private final GridClient client;
     private final long timeoutNanos;
     private final Supplier<String> joinedCluster;
+    private final BooleanSupplier serving;
 
     /** @param joinedCluster the ID in the node's status, which is known before the node has applied any entry */
-    public ClusterLeases(GridClient client, long timeoutNanos, Supplier<String> joinedCluster) {
+    public ClusterLeases(
+            GridClient client, long timeoutNanos, Supplier<String> joinedCluster, BooleanSupplier serving) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
         this.joinedCluster = joinedCluster;
+        this.serving = serving;
+    }
+
+    @Override
+    public boolean canServe() {
+        return serving.getAsBoolean();
     }
 
     @Override
@@ -64,11 +73,9 @@ public final class ClusterLeases implements EntryLeases {
 
     @Override
     public CompletableFuture<List<Integer>> renew(String map, List<Lease> leases) {
-        return ClusterCalls.writeInternal(
-                client,
-                new MapAction.Touch(map, leases),
-                timeoutNanos,
-                response -> response.isUnknownName()
+        long timeout = leases.stream().mapToLong(Lease::nanos).reduce(timeoutNanos, Math::max);
+        return client.renew(new MapAction.Touch(map, leases), timeout)
+                .thenApply(response -> response.isUnknownName()
                         ? IntStream.range(0, leases.size()).boxed().toList()
                         : Failures.expect(Result.Touched.class, response).missed());
     }

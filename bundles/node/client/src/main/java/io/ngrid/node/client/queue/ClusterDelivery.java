@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -275,11 +276,20 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     /** Like {@link #startReturn}, for an extension. */
     CompletableFuture<Boolean> startExtension(long leaseNanos, long nanos) {
         DeliveryAction.Extend action = new DeliveryAction.Extend(id, leaseNanos);
-        Consumer<GridClient.WriteResult> observer = extending(action);
-        return ClusterCalls.writeInternal(client, action, nanos, response -> {
-            observer.accept(response);
-            return wasValid(response);
-        });
+        return ClusterCalls.writeInternal(client, action, nanos, extending(action));
+    }
+
+    /** It may overtake the settlement of this delivery, which then ends the longer lease. */
+    @Override
+    public CompletableFuture<Boolean> startRenewal(Duration duration, Duration timeout) {
+        DeliveryAction.Extend action = new DeliveryAction.Extend(id, DurationLimits.lease(duration));
+        Function<GridClient.WriteResult, Boolean> observer = extending(action);
+        return client.renew(action, timeout.toNanos()).thenApply(observer);
+    }
+
+    @Override
+    public CompletableFuture<?> startRelease() {
+        return startReturn(0, false, "", timeoutNanos);
     }
 
     @Override
@@ -304,10 +314,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public void extend(Duration duration) {
         DeliveryAction.Extend action = new DeliveryAction.Extend(id, DurationLimits.lease(duration));
-        Consumer<GridClient.WriteResult> observer = extending(action);
-        GridClient.WriteResult response = ClusterCalls.write(client, action, timeoutNanos);
-        observer.accept(response);
-        requireValid(wasValid(response));
+        Function<GridClient.WriteResult, Boolean> observer = extending(action);
+        requireValid(observer.apply(ClusterCalls.write(client, action, timeoutNanos)));
     }
 
     @Override
@@ -337,7 +345,13 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public CompletableFuture<Void> extendAsync(Duration duration) {
         DeliveryAction.Extend action = new DeliveryAction.Extend(id, DurationLimits.lease(duration));
-        return writeAsync(action, extending(action), true);
+        Function<GridClient.WriteResult, Boolean> observer = extending(action);
+        return writeAsync(
+                action,
+                response -> {
+                    var unused = observer.apply(response);
+                },
+                true);
     }
 
     @Override
@@ -399,8 +413,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         handling.heldBy(Objects.requireNonNull(holder, "holder"), started, System.nanoTime());
     }
 
-    /** Called before an extension is sent. Returns the observer of its response. */
-    private Consumer<GridClient.WriteResult> extending(DeliveryAction.Extend action) {
+    /** Called before an extension is sent. Returns the observer of its response, whose result is whether the delivery was valid. */
+    private Function<GridClient.WriteResult, Boolean> extending(DeliveryAction.Extend action) {
         handling.extended(System.nanoTime(), action.leaseNanos());
         Runnable extended = lease.extending(action.leaseNanos(), client.state(), id);
         return response -> {
@@ -410,6 +424,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
                 handling.lost();
                 lease.end();
             }
+            return wasValid(response);
         };
     }
 }

@@ -2,8 +2,8 @@ package io.ngrid.node.client.queue;
 
 import static io.ngrid.node.state.DeliveryStanding.UNKNOWN;
 
+import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.api.consumer.Standing;
-import io.ngrid.node.client.lock.LeaseTimer;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;

@@ -2,15 +2,13 @@ package io.ngrid.node.client.topic;
 
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.TemporaryQueue;
-import io.ngrid.node.command.Query;
+import io.ngrid.node.client.LossCallback;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.callback.ListenerThread;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +24,8 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
     private final TemporaryQueues owner;
     private final DistributedQueue<E> queue;
     private final boolean resumed;
-    private final List<Callback> callbacks = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean asking = new AtomicBoolean();
+    private final List<LossCallback> callbacks = new CopyOnWriteArrayList<>();
+    private CompletableFuture<?> question = CompletableFuture.completedFuture(true); // only on the owner's timer
     private volatile long missed;
     private volatile boolean lost;
     private volatile boolean released;
@@ -60,9 +58,16 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
 
     @Override
     public void onMissed(Runnable callback) {
-        Callback added = new Callback(Objects.requireNonNull(callback, "callback"));
+        Objects.requireNonNull(callback, "callback");
+        LossCallback added = new LossCallback(owner.listenerThreads, name(), callback, callback::run);
         callbacks.add(added);
-        added.notifyIfBehind();
+        report(added);
+    }
+
+    private void report(LossCallback callback) {
+        if (!released) {
+            callback.report(missed + (lost ? 1 : 0));
+        }
     }
 
     /** Compares this object with a state that the node has applied. Only on the owner's timer. */
@@ -80,28 +85,24 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
             }
             missed = found.discarded();
         }
-        callbacks.forEach(Callback::notifyIfBehind);
-        if (lost) {
+        boolean ended = lost; // read first, because another thread sets it
+        callbacks.forEach(this::report);
+        if (ended) {
             owner.remove(this); // only now, so that the notification is retried if no thread was available [D5]
         }
     }
 
-    /** The local state may be older than the creation, so only the leader can confirm that the queue is gone. */
+    /**
+     * The local state may be older than the creation, so only the leader can confirm that the queue is gone. The question is a renewal, because a
+     * read could block the thread that renews the other queues.
+     */
     private void askLeader() {
-        if (!lost && asking.compareAndSet(false, true)) {
-            try {
-                var unused = owner.client
-                        .read(new Query.QueueSize(name()), owner.timeoutNanos)
-                        .whenComplete((read, error) -> {
-                            asking.set(false);
-                            if (error == null && read.isUnknownName()) {
-                                lose();
-                            }
-                        });
-            } catch (RuntimeException | Error e) {
-                asking.set(false);
-                throw e;
-            }
+        if (!lost && question.isDone()) {
+            question = owner.renew(List.of(name())).thenAccept(existing -> {
+                if (existing == 0) {
+                    lose();
+                }
+            });
         }
     }
 
@@ -119,7 +120,7 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
     boolean release() {
         released = true;
         boolean exists = owner.remove(this) && !lost;
-        callbacks.forEach(Callback::close);
+        callbacks.forEach(LossCallback::cancel);
         return exists;
     }
 
@@ -138,68 +139,5 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
     @Override
     public String toString() {
         return "TemporaryQueue[" + name() + "]";
-    }
-
-    /** An application's callback. It has a thread only while there is something to report. */
-    private final class Callback {
-        private final Runnable target;
-
-        // Guarded by this.
-        private @Nullable ListenerThread thread;
-        private long reportedMissed;
-        private boolean reportedLoss;
-
-        Callback(Runnable target) {
-            this.target = target;
-        }
-
-        synchronized void notifyIfBehind() {
-            if (thread == null && isBehind()) {
-                ListenerThread created = new ListenerThread(owner.listenerThreads, name(), target, this::run, () -> {});
-                created.signal();
-                created.start();
-                thread = created;
-            }
-        }
-
-        private boolean isBehind() {
-            return !released && (missed > reportedMissed || lost != reportedLoss);
-        }
-
-        private void run() {
-            ListenerThread current;
-            synchronized (this) {
-                current = thread;
-            }
-            if (current == null) {
-                return; // closed meanwhile
-            }
-            while (advance()) {
-                current.call(target::run, () -> "the notification is not repeated");
-            }
-            current.close();
-        }
-
-        /** Returns whether there is something new to report. If not, the next notification starts another thread. */
-        private synchronized boolean advance() {
-            if (!isBehind()) {
-                thread = null;
-                return false;
-            }
-            reportedMissed = missed;
-            reportedLoss = lost;
-            return true;
-        }
-
-        void close() {
-            ListenerThread running;
-            synchronized (this) {
-                running = thread;
-                thread = null;
-            }
-            if (running != null) {
-                running.close();
-            }
-        }
     }
 }

@@ -10,6 +10,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
@@ -21,6 +22,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.gateway.GatewayNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -36,9 +38,6 @@ import org.jspecify.annotations.Nullable;
 public final class TemporaryQueues implements AutoCloseable {
     private static final long LEASE_NANOS = TemporaryQueue.LEASE.toNanos();
 
-    /** An owner thus survives an outage of five sixths of its lease. */
-    private static final long RENEWAL_NANOS = LEASE_NANOS / 6;
-
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** A stopping node does not wait longer for deletions, because the leases expire anyway. */
@@ -46,8 +45,8 @@ public final class TemporaryQueues implements AutoCloseable {
 
     private static final int NAMES_PER_RENEWAL = 1_000;
 
-    final GridClient client;
-    final long timeoutNanos;
+    private final GridClient client;
+    private final long timeoutNanos;
     final ListenerThreads listenerThreads;
     private final TaskTimer timer;
     private final Set<OwnedQueue<?>> owned = ConcurrentHashMap.newKeySet();
@@ -56,7 +55,7 @@ public final class TemporaryQueues implements AutoCloseable {
     private boolean scheduled;
     private boolean closed;
 
-    private volatile long renewalDue;
+    private volatile LeaseTimer renewals = new LeaseTimer(LEASE_NANOS, System.nanoTime());
 
     public TemporaryQueues(NodeId node, GridClient client, long timeoutNanos, ListenerThreads listenerThreads) {
         this.client = client;
@@ -133,7 +132,7 @@ public final class TemporaryQueues implements AutoCloseable {
             throw new NodeClosedException("the node is closing; queue " + queue.name() + " ends with its lease");
         }
         if (!scheduled) {
-            renewalDue = System.nanoTime() + RENEWAL_NANOS;
+            renewals = new LeaseTimer(LEASE_NANOS, System.nanoTime());
             timer.schedule(CHECK_NANOS, this::check);
             scheduled = true;
         }
@@ -147,8 +146,9 @@ public final class TemporaryQueues implements AutoCloseable {
 
     private void check() {
         try {
-            if (System.nanoTime() - renewalDue >= 0) {
-                renew();
+            long now = System.nanoTime();
+            if (renewals.isDue(now)) {
+                var unused = renewals.renew(now, this::renewAll);
             }
             GridState state = client.state();
             if (state != null) {
@@ -172,14 +172,20 @@ public final class TemporaryQueues implements AutoCloseable {
         return owned.stream().map(OwnedQueue::name).toList();
     }
 
-    /** Does not wait for the results. A pending renewal is resent to a new leader, and the next one replaces one that fails. */
-    private void renew() {
+    private CompletableFuture<?> renewAll() {
         List<String> names = renewedNames();
+        List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int from = 0; from < names.size(); from += NAMES_PER_RENEWAL) {
-            List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_RENEWAL));
-            var unused = client.write(new CatalogAction.RenewTemporary(some, LEASE_NANOS), LEASE_NANOS);
+            calls.add(renew(names.subList(from, Math.min(names.size(), from + NAMES_PER_RENEWAL))));
         }
-        renewalDue = System.nanoTime() + RENEWAL_NANOS;
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new));
+    }
+
+    /** The result is the number of these queues that still exist. */
+    CompletableFuture<Long> renew(List<String> names) {
+        return client.renew(new CatalogAction.RenewTemporary(names, LEASE_NANOS), LEASE_NANOS)
+                .thenApply(response ->
+                        Failures.expect(Result.Count.class, response).value());
     }
 
     /** Deletes a queue, and waits unless the current thread must not block. */
