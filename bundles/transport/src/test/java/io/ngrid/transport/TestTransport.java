@@ -38,6 +38,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
     final List<Peer> connected = new CopyOnWriteArrayList<>();
     final List<Member> disconnected = new CopyOnWriteArrayList<>();
     final List<Message> received = new CopyOnWriteArrayList<>();
+final Set<Member> receiving = ConcurrentHashMap.newKeySet();
     final Map<PeerAddress, List<Member>> resolved = new ConcurrentHashMap<>();
     final List<Refusal> refused = new CopyOnWriteArrayList<>();
     volatile Consumer<Message> onMessage = message -> {};
@@ -207,7 +208,10 @@ final class TestTransport implements AutoCloseable, TransportListener {
     }
 
     @Override
-    public void resolved(PeerAddress address, Member member) {
+    public void receiving(Member from) { receiving.add(from); }
+
+@Override
+public void resolved(PeerAddress address, Member member) {
         resolved.computeIfAbsent(address, key -> new CopyOnWriteArrayList<>()).add(member);
     }
 

@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.client.lock.LeaseTimer;
+import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import java.util.UUID;
@@ -29,13 +29,11 @@ final class LoadLock {
 
     private void step() {
         long now = cluster.time().now();
-        if (node.isUp() && !node.isPaused() && isHeld()) {
-            var unused = node.client().renew(renewal, renewal.leaseNanos()).thenAccept(done -> {
+        if (node.isUp() && !node.isPaused() && isHeld() && timer.isDue(now)) { var unused = timer.renew(now, () -> node.client().renew(renewal, renewal.leaseNanos()).thenAccept(done -> {
                 if (done.flag()) {
                     timer.acknowledged(now, cluster.time().now());
-                }
-            });
+                } }));
         }
-        cluster.time().at(now + renewal.leaseNanos() / 5, this::step);
+        cluster.time().at(now + LeaseTimer.RETRY_NANOS / 10, this::step);
     }
 }

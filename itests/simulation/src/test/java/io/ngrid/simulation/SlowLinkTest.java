@@ -88,7 +88,9 @@ class SlowLinkTest {
         cluster.await(offer(leader, 3 * MIB));
         long index = applied(leader);
 
-        cluster.await(offer(leader, 1));
+        // The lag is approximate, so the throttle can admit one more write.
+cluster.await(offer(leader, 3 * MIB));
+cluster.await(offer(leader, 1));
         cluster.time().runFor(SECOND);
 
         assertThat(applied(cluster.node(1))).isGreaterThanOrEqualTo(index);

@@ -108,8 +108,8 @@ public final class ClientProxy {
         now = nowNanos;
         call.id = ++lastId;
         // An automatic renewal overtakes other writes, because its lease could expire behind a backlog [R8].
-        boolean renews = call instanceof PendingWrite write && (write.renews || write.action instanceof LockAction.Renew);
-        call.arrival = renews ? Long.MIN_VALUE + call.id : ++lastArrival;
+        boolean renews = call instanceof PendingWrite write && write.renews;
+        call.arrival = renews ? firstArrival((PendingWrite) call) + call.id : ++lastArrival;
         completer.accept(call);
 completer.backlog.onSubmitted(call, now);
         if (retired) {
@@ -148,7 +148,10 @@ if (renews && connection.canSend()) { completer.renewalDelay.onSubmitted(write);
         }
     }
 
-    /** Cancels a call unless it may have been executed. See {@link GridClient#withdraw}. */
+    /** Each delivery has its own renewal, and thousands of them must not delay that of a lock. */
+private static long firstArrival(PendingWrite renewal) { return renewal.action instanceof DeliveryAction.Extend ? Long.MIN_VALUE / 2 : Long.MIN_VALUE; }
+
+/** Cancels a call unless it may have been executed. See {@link GridClient#withdraw}. */
     public void cancel(PendingCall<?> call, long nowNanos) {
         now = nowNanos;
         if (call.finished) {
