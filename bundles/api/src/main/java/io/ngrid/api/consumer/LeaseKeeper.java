@@ -159,7 +159,11 @@ final class LeaseKeeper<E> {
         long wait = interval;
         for (HeldDelivery<E> entry : kept) {
             if (due && entry.timer().isDue(nowNanos + interval / 2)) { // early, to share the batch
-                var unused = entry.timer().renew(nowNanos, () -> extend(entry));
+                try {
+                    var unused = entry.timer().renew(nowNanos, () -> extend(entry));
+                } catch (RuntimeException e) { // an application's wrapper must not prevent the other renewals
+                    LOG.debug("queue={} {}: cannot extend the lease; retrying", queue, entry, Printable.trace(e));
+                }
             }
             wait = Math.min(wait, entry.timer().renewalDue() - nowNanos);
         }

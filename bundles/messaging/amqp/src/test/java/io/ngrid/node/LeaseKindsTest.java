@@ -19,6 +19,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.SingletonRegistration;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.node.client.Operation;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
@@ -38,12 +39,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -129,17 +130,16 @@ class LeaseKindsTest {
     @CsvSource({"small, 1024", "large, 16"})
     void renewalsOvertakeABacklog(String key, int callsPerWindow) {
         slowDisks = true;
-        AtomicInteger pending = new AtomicInteger(WINDOWS * callsPerWindow);
+        List<Operation<?, ?>> backlog = new ArrayList<>();
         for (int i = 0; i < WINDOWS * callsPerWindow; i++) {
-            var unused = load.putIfAbsentAsync(key, new byte[1])
-                    .whenComplete((previous, failure) -> pending.decrementAndGet());
+            backlog.add((Operation<?, ?>) load.putIfAbsentAsync(key, new byte[1]));
         }
 
         assertRenewed(kinds);
 
-        assertThat(pending).hasPositiveValue();
+        assertThat(backlog.get(backlog.size() - 1)).isNotDone();
         assertThat(lost).isEmpty();
-        cluster.node(2).map("load", Codecs.string(), Codecs.bytes()).clear(); // so that the other calls end quickly
+        backlog.forEach(Operation::withdraw); // closing the holders would wait for them
     }
 
     @Test
@@ -182,7 +182,8 @@ class LeaseKindsTest {
     private void blockCallbacks() {
         await().pollInterval(Duration.ofMillis(10)).until(() -> {
             Thread caller = new Thread(() -> {
-                var unused = load.getAsync("small").thenApply(value -> CallbackExecutor.isCallbackThread() && finishWork.join());
+                var unused = load.getAsync("small")
+                        .thenApply(value -> CallbackExecutor.isCallbackThread() && finishWork.join());
             });
             caller.start();
             caller.join();
