@@ -235,7 +235,7 @@ public interface GatewayNode extends NGridNode {
     void flush();
 
     /**
-     * Writes this node's ID to an entry of {@link #CLAIMS}, as an automatic renewal [R7]. Never blocks, and has no effect if the map is missing.
+     * Writes this node's ID to an entry of {@link #CLAIMS}, as an automatic renewal [R8]. Never blocks, and has no effect if the map is missing.
      *
      * @param key the key of the gateway's heartbeat
      * @param lease its time to live

@@ -90,7 +90,7 @@ public final class Mutants {
             Map.entry("80", 1_001L),
             Map.entry("81", 1_006L),
             Map.entry("82", 1_017L),
-            Map.entry("83", 1_007L),
+            Map.entry("83", 1_017L),
             Map.entry("84", 1_006L),
             Map.entry("85", 1_006L),
             Map.entry("86", 30L),
@@ -556,7 +556,7 @@ public final class Mutants {
             Mutant.of(
                     "83",
                     "a holder adds the margin to its lease",
-                    CLIENT + "lock/LeaseTimer.java",
+                    "api/src/main/java/io/ngrid/api/consumer/LeaseTimer.java",
                     "leaseNanos - leaseNanos / MARGINS_PER_LEASE",
                     "leaseNanos + leaseNanos / MARGINS_PER_LEASE"),
             Mutant.of(

@@ -49,7 +49,7 @@ public interface GridClient {
 
     /**
      * Like {@link #write}, for an automatic renewal of a lease. It overtakes the writes that have no sequence yet, so no other call may depend on
-     * its position [R7].
+     * its position [R8].
      */
     default CompletableFuture<WriteResult> renew(Action action, long timeoutNanos) {
         return write(action, timeoutNanos);

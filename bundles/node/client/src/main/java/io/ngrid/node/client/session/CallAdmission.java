@@ -33,6 +33,10 @@ private final int maxCalls;
     private final CallLimiter receiving;
     private final CallLimiter others;
 private final CallLimiter renewing;
+
+/** The renewals of deliveries are numerous, and must not use up the limit of the others. */
+private final CallLimiter extending;
+
 private final LongSupplier backlogLimit;
 
 /** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
@@ -46,6 +50,7 @@ private final CallLimiter paced;
 this.backlogLimit = backlogLimit;
 paced = new CallLimiter(maxCalls, backlogLimit);
 renewing = new CallLimiter(maxCalls, maxBytes / 4);
+extending = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
         settling = new CallLimiter(maxCalls, maxBytes / 4);
         receiving = new CallLimiter(maxCalls, maxBytes / 4);
@@ -71,7 +76,7 @@ if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.M
 acquire(paced, call, waitNanos, interruptible);
 call.paced = true;
 }
-acquire(limiter, call, limiter == renewing ? NO_WAIT : waitNanos, interruptible);
+acquire(limiter, call, limiter == renewing || limiter == extending ? NO_WAIT : waitNanos, interruptible);
             call.limiter = limiter;
             admitted = true;
         } finally {
@@ -133,7 +138,7 @@ call.paced = false;
 
     private CallLimiter limiter(PendingWrite write) {
         Action action = write.action;
-        if (write.renews) { return renewing; }
+        if (write.renews) { return action instanceof DeliveryAction.Extend ? extending : renewing; }
 if (write.turnOnly || write.consumes()) {
             return receiving;
         }

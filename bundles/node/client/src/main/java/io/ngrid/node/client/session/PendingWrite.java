@@ -26,7 +26,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     final long waitNanos;
     private final long bytes;
 
-    /** Whether it is an automatic renewal, which overtakes other writes [R7]. Set before it is submitted. */
+    /** Whether it is an automatic renewal, which overtakes other writes [R8]. Set before it is submitted. */
     boolean renews;
 
     Phase phase = Phase.QUEUED;
