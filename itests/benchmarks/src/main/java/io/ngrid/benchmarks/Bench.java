@@ -56,10 +56,10 @@ public final class Bench {
               many-queues  stop and start Karaf with 0, 1,000 and, without --quick, 10,000 queues, and time calls during
                            a checkpoint, at 1 ms per fsync. Needs Linux and a C compiler
               --sustained  a process per node and long rounds: workers, large elements, backlogs, JMS, Karaf and network delay,
-                           compared with RabbitMQ, Artemis, release 1.6.0 and two bare logs. Rounds take 10000 ms
+                           compared with RabbitMQ, Artemis, release 1.9.0 and two bare logs. Rounds take 10000 ms
                            (3000 with --quick)
               --karaf      also runs the JMS patterns inside Karaf
-              --release JAR  compares the JMS patterns with release 1.6.0, whose ngrid-jakarta-jms-client is JAR
+              --release JAR  compares the JMS patterns with release 1.9.0, whose ngrid-jakarta-jms-client is JAR
               --fsync-delay  adds 2 ms to each fsync of all servers, as on cloud disks. Needs Linux and a C compiler
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);

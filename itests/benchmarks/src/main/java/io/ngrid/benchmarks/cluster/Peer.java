@@ -22,13 +22,13 @@ public enum Peer {
             "NGrid with durability = os",
             (directory, ports) -> NGridCluster.with(directory, ports, all -> all.durability(Durability.OS))),
     /** Like {@link #NGRID}, with the jars of that release. */
-    NGRID_RELEASE("release 1.6.0", NGridCluster::new),
+    NGRID_RELEASE("release 1.9.0", NGridCluster::new),
     /** Acknowledges once a write is on the primary's disk and in the backup's memory. */
     ARTEMIS("Artemis, replicated pair", ArtemisCluster::new),
     /** Waits for two of three disks, but has no elections, state, sessions or recovery. */
     BARE("bare log", BareCluster::new);
 
-    private static final Path RELEASE_JARS = Path.of("itests/processes/src/test/resources/level-11-5224576e/jars");
+    private static final Path RELEASE_JARS = Path.of("itests/processes/src/test/resources/level-12-8f113909e/jars");
 
     @FunctionalInterface
     interface Starter {

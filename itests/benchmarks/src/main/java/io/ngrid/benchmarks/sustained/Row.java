@@ -33,8 +33,8 @@ record Row(String name, Phase phase, boolean isLatency, List<Contender> contende
                             system(Setup.NGRID, NO_GOAL, Trial::atFixedRate),
                             system(Setup.RABBITMQ, 1, Trial::atFixedRate),
                             system(Setup.RELEASE, 1, Trial::atFixedRate))),
-            offers("offers: 1 KiB, 1,000 in flight", Command.OFFER_SMALL, 1.5, Setup.RABBITMQ),
-            offers("offers: 64 KiB, 16 threads", Command.OFFER_LARGE, 1.2, Setup.RABBITMQ_LARGE),
+            offers("offers: 1 KiB, 1,000 in flight", Command.OFFER_SMALL, Setup.RABBITMQ),
+            offers("offers: 64 KiB, 16 threads", Command.OFFER_LARGE, Setup.RABBITMQ_LARGE),
             throughput(
                     "default settings: one worker",
                     new Contender("worker", Setup.NGRID, NO_GOAL, trial -> trial.drainRecent(Drain.WORKER)),
@@ -106,12 +106,12 @@ record Row(String name, Phase phase, boolean isLatency, List<Contender> contende
         return new Contender(setup.system(), setup, goal, round);
     }
 
-    private static Row offers(String name, Command command, double gain, Setup rabbit) {
+    private static Row offers(String name, Command command, Setup rabbit) {
         Round round = trial -> trial.offer(command);
         return throughput(
                 name,
                 system(Setup.NGRID, NO_GOAL, round),
-                system(Setup.RELEASE, gain, round),
+                system(Setup.RELEASE, 1, round),
                 system(Setup.BARE, NO_GOAL, round),
                 system(Setup.BARE_GROWING, NO_GOAL, round),
                 system(rabbit, NO_GOAL, round));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Omits RabbitMQ, Karaf and release 1.6.0, which this module's build does not provide. */
+/** Omits RabbitMQ, Karaf and the last release, which this module's build does not provide. */
 @Tag("full")
 @EnabledOnOs(OS.LINUX)
 class SustainedBenchTest {
