@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Consumer;
 
 /**
@@ -64,7 +63,7 @@ public record ClusterBench(Selection selection, Pace pace, Path out) {
         }
         for (int i = 1; i <= pace.rounds(); i++) {
             int round = i;
-            Collections.shuffle(order, new Random(round)); // a product may leave the disk busy for the next one
+            Collections.rotate(order, 1); // a product may leave the disk busy for the next one
             for (Peer peer : order) {
                 attempt(peer, processes, progress, process -> measure(work, peer, process, round, report));
             }
