@@ -11,6 +11,7 @@ import io.ngrid.benchmarks.everyday.EverydayBench;
 import io.ngrid.benchmarks.peers.PeersBench;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
+import io.ngrid.benchmarks.shaped.ShapedBench;
 import io.ngrid.benchmarks.stores.Contenders;
 import io.ngrid.benchmarks.sustained.ManyQueuesBench;
 import io.ngrid.benchmarks.sustained.SustainedBench;
@@ -37,6 +38,7 @@ public final class Bench {
                            [--karaf | --release JAR] [--fsync-delay]
                    bench peers [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--skip TEXT]... [--limit SECONDS] [--etcd FILE]
+                   bench shaped [--quick] [--only TEXT]... [--skip TEXT]... [--etcd FILE] [--out DIR]
                    bench failover [--kills N] [--out DIR]
                    bench keys|topics|search [--quick] [--out DIR]
                    bench scale [--quick] [--only TEXT]... [--out DIR]
@@ -47,6 +49,8 @@ public final class Bench {
                            and a map listener. Rounds take 500 ms (250 with --quick), and a run about six minutes
               peers        compare maps with etcd and Hazelcast, and then queues with Kafka. Each of the two parts has a warm-up
                            of 400000 ms and 9 rounds of 800 ms (30000, 3 and 400 with --quick). Needs Linux
+              shaped       overload clusters on ports of 10, 100 and 1000 Mbit/s, and compare them with release 1.9.0 and
+                           etcd. Takes about nine minutes; --quick only tests the set-up. Needs Linux and iproute2
               failover     measure how long callers wait after the leader is killed
               keys         compare offers and receives that use deduplication and ordering keys with plain ones
               topics       compare ten subscriptions, and a queue with mixed priorities, with a plain queue
@@ -128,6 +132,10 @@ public final class Bench {
         }
         if (remaining.remove("peers")) {
             peers(remaining, only, adjusted.apply(quick ? PeersBench.QUICK : PeersBench.FULL), out, command);
+            return;
+        }
+        if (remaining.remove("shaped")) {
+            shaped(remaining, only, quick, out, command);
             return;
         }
         if (remaining.equals(List.of("keys"))) {
@@ -242,6 +250,22 @@ public final class Bench {
         PeersBench bench;
         try {
             bench = new PeersBench(only, skip, pace, limit, etcd == null ? "etcd" : etcd, out);
+        } catch (IllegalArgumentException e) {
+            throw usageError("bench: " + e.getMessage());
+        }
+        bench.run(command);
+    }
+
+    private static void shaped(List<String> remaining, List<String> only, boolean quick, Path out, String command)
+            throws Exception {
+        List<String> skip = options(remaining, "--skip");
+        String etcd = option(remaining, "--etcd");
+        if (!remaining.isEmpty()) {
+            throw usageError(USAGE);
+        }
+        ShapedBench bench;
+        try {
+            bench = new ShapedBench(only, skip, quick, etcd == null ? "etcd" : etcd, out);
         } catch (IllegalArgumentException e) {
             throw usageError("bench: " + e.getMessage());
         }

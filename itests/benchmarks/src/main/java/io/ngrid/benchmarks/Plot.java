@@ -1,6 +1,11 @@
 package io.ngrid.benchmarks;
 
+import de.erichseifert.vectorgraphics2d.VectorGraphics2D;
+import de.erichseifert.vectorgraphics2d.svg.SVGProcessor;
+import de.erichseifert.vectorgraphics2d.util.PageSize;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,10 +17,14 @@ import org.knowm.xchart.CategoryChart;
 import org.knowm.xchart.CategoryChartBuilder;
 import org.knowm.xchart.VectorGraphicsEncoder;
 import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
+import org.knowm.xchart.XYChart;
+import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
 /** Renders benchmark results as an SVG chart. */
 public final class Plot {
+    private static final int PANEL_SIZE = 560;
+
     private Plot() {}
 
     /**
@@ -70,5 +79,43 @@ public final class Plot {
             chart.addSeries(legend.apply(contender), names, values);
         }
         VectorGraphicsEncoder.saveVectorGraphic(chart, file.toString(), VectorGraphicsFormat.SVG);
+    }
+
+    /**
+     * Draws line charts of percentages side by side, with a logarithmic horizontal scale.
+     *
+     * @param panels the points in ascending order, by the title of their chart and the name of their line
+     * @throws IOException if the file cannot be written
+     */
+    public static void writeLines(
+            String xTitle, String yTitle, Map<String, Map<String, Map<Double, Double>>> panels, Path file)
+            throws IOException {
+        VectorGraphics2D canvas = new VectorGraphics2D();
+        panels.forEach((title, lines) -> {
+            XYChart chart = new XYChartBuilder()
+                    .title(title)
+                    .xAxisTitle(xTitle)
+                    .yAxisTitle(yTitle)
+                    .build();
+            chart.getStyler().setXAxisLogarithmic(true);
+            chart.getStyler().setXAxisLogarithmicDecadeOnly(false);
+            chart.getStyler().setXAxisDecimalPattern("0");
+            chart.getStyler().setXAxisLabelRotation(90);
+            chart.getStyler().setYAxisMin(0.0);
+            chart.getStyler()
+                    .setYAxisMax(lines.values().stream()
+                            .flatMap(points -> points.values().stream())
+                            .reduce(100.0, Math::max));
+            chart.getStyler().setLegendPosition(LegendPosition.InsideSW);
+            lines.forEach((name, points) ->
+                    chart.addSeries(name, List.copyOf(points.keySet()), List.copyOf(points.values())));
+            chart.paint(canvas, PANEL_SIZE, PANEL_SIZE);
+            canvas.translate(PANEL_SIZE, 0);
+        });
+        try (OutputStream out = Files.newOutputStream(file)) {
+            new SVGProcessor()
+                    .getDocument(canvas.getCommands(), new PageSize(PANEL_SIZE * panels.size(), PANEL_SIZE))
+                    .writeTo(out);
+        }
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Three etcd servers with default settings, and a client. */
-final class EtcdProcesses extends PeerProcesses {
+public final class EtcdProcesses extends PeerProcesses {
     private final String binary;
 
     EtcdProcesses(Path directory, String binary) {
@@ -19,7 +19,8 @@ final class EtcdProcesses extends PeerProcesses {
         this.binary = binary;
     }
 
-    static void requireInstalled(String binary) {
+    /** Throws an {@link IllegalArgumentException} if the program is missing. */
+    public static void requireInstalled(String binary) {
         Stream<Path> candidates = binary.contains(File.separator)
                 ? Stream.of(Path.of(binary))
                 : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -37,20 +38,24 @@ final class EtcdProcesses extends PeerProcesses {
         IntFunction<String> peer = number -> "http://" + LOOPBACK + ports[COUNT + number];
         for (int number = 0; number < COUNT; number++) {
             String name = "etcd-" + number;
-            startServer(
-                    name,
-                    List.of(
-                            binary,
-                            "--name=" + name,
-                            "--data-dir=" + directory().resolve(name).resolve("data"),
-                            "--logger=zap",
-                            "--log-level=error",
-                            "--listen-client-urls=" + client.apply(number),
-                            "--advertise-client-urls=" + client.apply(number),
-                            "--listen-peer-urls=" + peer.apply(number),
-                            "--initial-advertise-peer-urls=" + peer.apply(number),
-                            "--initial-cluster=" + join(other -> "etcd-" + other + "=" + peer.apply(other))));
+            startServer(name, command(binary, number, directory().resolve(name).resolve("data"), client, peer));
         }
         startApplication("client", EtcdMain.class, join(client));
+    }
+
+    /** The command for one server. The functions give each server's URLs for clients and for peers. */
+    public static List<String> command(
+            String binary, int number, Path data, IntFunction<String> client, IntFunction<String> peer) {
+        return List.of(
+                binary,
+                "--name=etcd-" + number,
+                "--data-dir=" + data,
+                "--logger=zap",
+                "--log-level=error",
+                "--listen-client-urls=" + client.apply(number),
+                "--advertise-client-urls=" + client.apply(number),
+                "--listen-peer-urls=" + peer.apply(number),
+                "--initial-advertise-peer-urls=" + peer.apply(number),
+                "--initial-cluster=" + join(other -> "etcd-" + other + "=" + peer.apply(other)));
     }
 }

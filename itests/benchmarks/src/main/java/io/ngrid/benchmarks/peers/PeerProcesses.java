@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The processes of another product. Its JVMs have a separate class path, without NGrid and its Netty. */
-abstract class PeerProcesses extends Nodes {
+public abstract class PeerProcesses extends Nodes {
     static final String LOOPBACK = "127.0.0.1:";
 
     private static final Path JARS = Path.of("itests/benchmarks/target/peers-classpath");
@@ -77,10 +77,13 @@ abstract class PeerProcesses extends Nodes {
 
     /** Starts a server that executes no commands. */
     final void startServer(String name, List<String> command) throws IOException {
-        startLocal(
-                name,
-                Stream.concat(Stream.of("sh", "-c", UNTIL_END_OF_INPUT, name), command.stream())
-                        .toList());
+        startLocal(name, untilEndOfInput(name, command));
+    }
+
+    /** Wraps the command of a server, so that it ends with the benchmark. */
+    public static List<String> untilEndOfInput(String name, List<String> command) {
+        return Stream.concat(Stream.of("sh", "-c", UNTIL_END_OF_INPUT, name), command.stream())
+                .toList();
     }
 
     final void startApplication(String name, Class<?> main, String... arguments) throws IOException {
@@ -95,12 +98,6 @@ abstract class PeerProcesses extends Nodes {
     }
 
     final List<String> java(String name, Class<?> main, String... arguments) throws IOException {
-        if (!Files.exists(JARS)) {
-            throw new IllegalStateException(JARS + " is missing; itests/bin/bench peers creates it");
-        }
-        Path classes = Path.of(URI.create(
-                main.getProtectionDomain().getCodeSource().getLocation().toString()));
-        String classPath = classes + File.pathSeparator + Files.readString(JARS).strip();
         // With this file, the JVM never queries a name server.
         String host = Files.readString(Path.of("/proc/sys/kernel/hostname"));
         Path hosts = Files.writeString(
@@ -108,7 +105,20 @@ abstract class PeerProcesses extends Nodes {
         List<String> options = options(name, HEAP_MIB);
         options.addAll(
                 List.of(Usage.KEEP_COMPILERS, "-Djava.net.preferIPv4Stack=true", "-Djdk.net.hosts.file=" + hosts));
-        return ChildJvm.java(main, options, classPath, arguments).command();
+        return ChildJvm.java(main, options, classPath(), arguments).command();
+    }
+
+    /** The classes of the benchmarks, and the jars of the other products. */
+    public static String classPath() throws IOException {
+        if (!Files.exists(JARS)) {
+            throw new IllegalStateException(JARS + " is missing; itests/bin/bench peers creates it");
+        }
+        Path classes = Path.of(URI.create(PeerProcesses.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        return classes + File.pathSeparator + Files.readString(JARS).strip();
     }
 
     /** Joins a text for each server with commas. */

@@ -60,7 +60,8 @@ public final class EtcdMain implements Grid {
                                         .getRaftTerm());
     }
 
-    private static String findLeader(String[] urls) throws Exception {
+    /** Returns the URL of the leader, and fails if there is none. */
+    public static String findLeader(String[] urls) throws Exception {
         try (Client any = Client.builder().endpoints(urls).build()) {
             for (String url : urls) {
                 StatusResponse status = status(any, url);

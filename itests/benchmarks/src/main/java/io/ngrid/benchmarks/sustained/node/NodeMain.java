@@ -92,7 +92,8 @@ public final class NodeMain {
         });
     }
 
-    private static int serveAmqp(NGridNode node) {
+    /** Starts an AMQP server on loopback, and returns its port. */
+    public static int serveAmqp(NGridNode node) {
         AmqpConfig config = AmqpConfig.builder()
                 .host("127.0.0.1")
                 .port(0)
