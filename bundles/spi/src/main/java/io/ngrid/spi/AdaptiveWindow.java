@@ -95,11 +95,14 @@ public final class AdaptiveWindow {
         long targetNanos = targetNanos();
         long inFlight = completedBytes - mark;
         long sustainable = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
-// Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
-long next = Math.min(sustainable, Math.max(initialBytes, Math.min(limit + bytes, 2 * inFlight)));
-if (latencyNanos <= targetNanos) { next = Math.max(limit, next); } else { // the item by which a sender may exceed the limit must not keep it from falling
-next -= next * bytes / Math.max(1, inFlight); }
-limit = Math.max(minBytes, Math.min(next, maxBytes));
+        // Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
+        long next = Math.min(sustainable, Math.max(initialBytes, Math.min(limit + bytes, 2 * inFlight)));
+        if (latencyNanos <= targetNanos) {
+            next = Math.max(limit, next);
+        } else { // the item by which a sender may exceed the limit must not keep it from falling
+            next -= next * bytes / Math.max(1, inFlight);
+        }
+        limit = Math.max(minBytes, Math.min(next, maxBytes));
     }
 
     /** The highest target falls as the window grows, so that senders that share a queue converge to equal windows. */

@@ -1,6 +1,5 @@
 package io.ngrid.transport;
 
-import io.ngrid.spi.message.ClientResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +9,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
@@ -279,12 +279,14 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     @Override
-public void channelReadComplete(ChannelHandlerContext context) {
-if (decoder.pollPartialMessage() && stage == Stage.OPEN && !isBulk()) { mesh.receiving(this); }
-context.fireChannelReadComplete();
-}
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (decoder.pollPartialMessage() && stage == Stage.OPEN && !isBulk()) {
+            mesh.receiving(this);
+        }
+        context.fireChannelReadComplete();
+    }
 
-/** Whether this is a snapshot connection. Available only after the handshake. */
+    /** Whether this is a snapshot connection. Available only after the handshake. */
     private boolean isBulk() {
         return remoteHandshake().bulk();
     }
@@ -419,7 +421,7 @@ context.fireChannelReadComplete();
             return false;
         }
         int limit = mesh.options().maxFrameBytes();
-boolean large = ClientResponse.isLarge(message);
+        boolean large = ClientResponse.isLarge(message);
         return remoteHandshake().identity().knownLevel() >= FeatureLevel.SHARED_BATCHES
                 ? retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit), large))
                 : out.offer(Frames.encode(channel.alloc(), message, limit), large);

@@ -36,10 +36,12 @@ final class GuardedListener implements TransportListener {
     }
 
     @Override
-    public void receiving(Member from) { guarded(() -> listener.receiving(from)); }
+    public void receiving(Member from) {
+        guarded(() -> listener.receiving(from));
+    }
 
-@Override
-public void resolved(PeerAddress address, Member member) {
+    @Override
+    public void resolved(PeerAddress address, Member member) {
         guarded(() -> listener.resolved(address, member));
     }
 

@@ -360,7 +360,9 @@ final class Mesh {
         listener.received(connection.member(), message);
     }
 
-void receiving(Connection connection) { listener.receiving(connection.member()); }
+    void receiving(Connection connection) {
+        listener.receiving(connection.member());
+    }
 
     /** Learns the addresses of a peer's peers. The address of a directly connected node takes precedence. */
     void onPeerUpdate(PeerUpdate update) {

@@ -19,16 +19,16 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class OutboundQueue {
     /** @param responseBytes the size of the frame if it is a large response, otherwise 0 */
-private record Queued(ByteBuf frame, int responseBytes) {}
+    private record Queued(ByteBuf frame, int responseBytes) {}
 
-private final Channel channel;
+    private final Channel channel;
     private final TrafficStats traffic;
     private final int maxBytes;
     private final Queue<Queued> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean draining = new AtomicBoolean();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong largeResponseBytes = new AtomicLong();
-private long lastSentNanos = System.nanoTime(); // I/O thread only
+    private long lastSentNanos = System.nanoTime(); // I/O thread only
 
     OutboundQueue(Channel channel, TrafficStats traffic, int maxBytes) {
         this.channel = channel;
@@ -52,7 +52,8 @@ private long lastSentNanos = System.nanoTime(); // I/O thread only
      */
     boolean isFullFor(Message message) {
         boolean call = message instanceof ClientRequest || message instanceof ClientResponse;
-        return queuedBytes.get() >= (call ? maxBytes / 2 : maxBytes) || (ClientResponse.isLarge(message) && largeResponseBytes.get() >= ClientResponse.MAX_BUFFERED_BYTES);
+        return queuedBytes.get() >= (call ? maxBytes / 2 : maxBytes)
+                || (ClientResponse.isLarge(message) && largeResponseBytes.get() >= ClientResponse.MAX_BUFFERED_BYTES);
     }
 
     /**
@@ -70,8 +71,8 @@ private long lastSentNanos = System.nanoTime(); // I/O thread only
             return false;
         }
         Queued queued = new Queued(frame, isLargeResponse ? bytes : 0);
-largeResponseBytes.addAndGet(queued.responseBytes);
-queue.add(queued);
+        largeResponseBytes.addAndGet(queued.responseBytes);
+        queue.add(queued);
         if (draining.compareAndSet(false, true)) {
             try {
                 channel.eventLoop().execute(this::drain);
@@ -93,21 +94,24 @@ queue.add(queued);
 
     private void writeQueued() {
         draining.set(false); // before reading the queue, so that a later offer schedules another drain
-        Queued next = queue.poll(); if (next == null) {
+        Queued next = queue.poll();
+        if (next == null) {
             return;
         }
         lastSentNanos = System.nanoTime();
-        while (next != null) { int bytes = next.frame.readableBytes();
-int responseBytes = next.responseBytes;
+        while (next != null) {
+            int bytes = next.frame.readableBytes();
+            int responseBytes = next.responseBytes;
             // A closed channel fails the write and releases the frame.
-            channel.write(next.frame).addListener((ChannelFutureListener) future -> written(future, bytes, responseBytes));
-next = queue.poll();
+            channel.write(next.frame)
+                    .addListener((ChannelFutureListener) future -> written(future, bytes, responseBytes));
+            next = queue.poll();
         }
         channel.flush();
     }
 
     private void written(ChannelFuture future, int bytes, int responseBytes) {
-largeResponseBytes.addAndGet(-responseBytes);
+        largeResponseBytes.addAndGet(-responseBytes);
         queuedBytes.addAndGet(-bytes);
         if (future.isSuccess()) {
             traffic.sent(bytes);
@@ -119,8 +123,8 @@ largeResponseBytes.addAndGet(-responseBytes);
     private void discard() {
         draining.set(false);
         for (Queued next = queue.poll(); next != null; next = queue.poll()) {
-queuedBytes.addAndGet(-next.frame.readableBytes());
-next.frame.release();
+            queuedBytes.addAndGet(-next.frame.readableBytes());
+            next.frame.release();
         }
     }
 }

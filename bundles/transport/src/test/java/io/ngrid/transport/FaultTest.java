@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.spi.message.ManagementMessage;
-import io.ngrid.spi.message.ClientResponse;
 import io.netty.channel.ChannelException;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.testkit.FaultProxy;
 import io.ngrid.testkit.Timeouts;
@@ -76,36 +76,38 @@ class FaultTest {
     }
 
     @Test
-void reportsAnIncompleteMessageUnlessItIsForManagement() throws Exception {
-TestTransport a = start(TestTransport.named("node-1"));
-FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
-TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()));
-awaitConnected(a, b);
-proxy.pace(1 << 20);
+    void reportsAnIncompleteMessageUnlessItIsForManagement() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
+        TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()));
+        awaitConnected(a, b);
+        proxy.pace(1 << 20);
 
-assertThat(b.send(a, new ManagementMessage(new byte[256 << 10]))).isTrue();
-await().until(() -> a.received.size() == 1);
-assertThat(a.receiving).isEmpty();
+        assertThat(b.send(a, new ManagementMessage(new byte[256 << 10]))).isTrue();
+        await().until(() -> a.received.size() == 1);
+        assertThat(a.receiving).isEmpty();
 
-assertThat(b.send(a, new ClientRequest(new byte[8 << 20]))).isTrue();
-await().until(() -> a.receiving.contains(b.member()));
-}
+        assertThat(b.send(a, new ClientRequest(new byte[8 << 20]))).isTrue();
+        await().until(() -> a.receiving.contains(b.member()));
+    }
 
-@Test
-void largeResponsesWaitWhileOneIsBuffered() throws Exception {
-TestTransport a = start(TestTransport.named("node-1"));
-FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
-TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()));
-awaitConnected(a, b);
-proxy.blackHole();
+    @Test
+    void largeResponsesWaitWhileOneIsBuffered() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
+        TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()));
+        awaitConnected(a, b);
+        proxy.blackHole();
 
-for (int i = 0; i < 50; i++) { b.send(a, new ClientResponse(new byte[1 << 20])); }
+        for (int i = 0; i < 50; i++) {
+            b.send(a, new ClientResponse(new byte[1 << 20]));
+        }
 
-assertThat(b.transport.peers().get(0).outboundBytes()).isLessThan(3 << 20);
-assertThat(b.send(a, new ClientResponse(new byte[100]))).isTrue();
-}
+        assertThat(b.transport.peers().get(0).outboundBytes()).isLessThan(3 << 20);
+        assertThat(b.send(a, new ClientResponse(new byte[100]))).isTrue();
+    }
 
-@Test
+    @Test
     void keepsIdleConnectionOpen() throws Exception {
         TestTransport a = start(TestTransport.named("node-1"));
         TestTransport b = start(TestTransport.named("node-2").peer(a.port()));

@@ -38,7 +38,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
     final List<Peer> connected = new CopyOnWriteArrayList<>();
     final List<Member> disconnected = new CopyOnWriteArrayList<>();
     final List<Message> received = new CopyOnWriteArrayList<>();
-final Set<Member> receiving = ConcurrentHashMap.newKeySet();
+    final Set<Member> receiving = ConcurrentHashMap.newKeySet();
     final Map<PeerAddress, List<Member>> resolved = new ConcurrentHashMap<>();
     final List<Refusal> refused = new CopyOnWriteArrayList<>();
     volatile Consumer<Message> onMessage = message -> {};
@@ -208,10 +208,12 @@ final Set<Member> receiving = ConcurrentHashMap.newKeySet();
     }
 
     @Override
-    public void receiving(Member from) { receiving.add(from); }
+    public void receiving(Member from) {
+        receiving.add(from);
+    }
 
-@Override
-public void resolved(PeerAddress address, Member member) {
+    @Override
+    public void resolved(PeerAddress address, Member member) {
         resolved.computeIfAbsent(address, key -> new CopyOnWriteArrayList<>()).add(member);
     }
 

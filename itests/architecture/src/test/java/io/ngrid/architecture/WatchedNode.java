@@ -66,12 +66,18 @@ final class WatchedNode implements AutoCloseable {
     }
 
     private TransportListener filtered(TransportListener listener) {
-        return intercepting(TransportListener.class, listener, (method, args) ->
-                method.equals("received") && dropped.test(((Member) args[0]).node().value(), (Message) args[1]) ? () -> null : null);
+        return intercepting(
+                TransportListener.class,
+                listener,
+                (method, args) -> method.equals("received")
+                                && dropped.test(((Member) args[0]).node().value(), (Message) args[1])
+                        ? () -> null
+                        : null);
     }
 
     /** Calls the target unless the function returns a replacement for the call. */
-    private static <T> T intercepting(Class<T> type, T target, BiFunction<String, Object[], Supplier<Object>> replacements) {
+    private static <T> T intercepting(
+            Class<T> type, T target, BiFunction<String, Object[], Supplier<Object>> replacements) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
             Supplier<Object> result = replacements.apply(method.getName(), args);
             try {

@@ -1,8 +1,5 @@
 package io.ngrid.simulation;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
@@ -14,9 +11,12 @@ import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
+import io.ngrid.spi.transport.TransportListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class Connection {
     private static final int OVERHEAD = 64;
 
     /** A message, or with size 0 a segment that does not complete it. */
-private record Packet(Message message, long departs, long arrives, int size) {}
+    private record Packet(Message message, long departs, long arrives, int size) {}
 
     /** One end of the connection: its node's view of it, and the messages that it has in flight. */
     final class End {
@@ -34,8 +34,8 @@ private record Packet(Message message, long departs, long arrives, int size) {}
         private final Link link;
         private final Deque<Packet> outgoing = new ArrayDeque<>();
         private final Transmitter transmitter;
-private final Transmitter snapshotTransmitter;
-private long outgoingBytes;
+        private final Transmitter snapshotTransmitter;
+        private long outgoingBytes;
         private long lastArrival;
         private long lastSnapshotArrival;
         private long diedAt = Long.MAX_VALUE;
@@ -50,11 +50,18 @@ private long outgoingBytes;
             this.peer = other.asPeer();
             this.link = owner.network.link(owner.node(), other.node());
             this.lastRead = owner.network.time.now();
-BooleanSupplier paused = () -> owner.isPaused() || other.isPaused();
-VirtualTime time = owner.network.time;
-transmitter = new Transmitter(owner.network, link, paused, (message, complete) -> propagate(message, time.now(), complete ? size(message) : 0));
-snapshotTransmitter = new Transmitter(owner.network, link, paused, (message, complete) -> {
-if (complete) { sendOnSnapshotChannel(message, time.now()); } });
+            BooleanSupplier paused = () -> owner.isPaused() || other.isPaused();
+            VirtualTime time = owner.network.time;
+            transmitter = new Transmitter(
+                    owner.network,
+                    link,
+                    paused,
+                    (message, complete) -> propagate(message, time.now(), complete ? size(message) : 0));
+            snapshotTransmitter = new Transmitter(owner.network, link, paused, (message, complete) -> {
+                if (complete) {
+                    sendOnSnapshotChannel(message, time.now());
+                }
+            });
         }
 
         End other() {
@@ -67,9 +74,11 @@ if (complete) { sendOnSnapshotChannel(message, time.now()); } });
 
         boolean send(Message message, long departs) {
             boolean isSnapshot = message instanceof SnapshotChunk || message instanceof SnapshotAck;
-Transmitter limited = isSnapshot ? snapshotTransmitter : transmitter;
-if (limited.isInUse()) { return broken || limited.offer(message, departs); }
-if (isSnapshot) {
+            Transmitter limited = isSnapshot ? snapshotTransmitter : transmitter;
+            if (limited.isInUse()) {
+                return broken || limited.offer(message, departs);
+            }
+            if (isSnapshot) {
                 sendOnSnapshotChannel(message, departs);
                 return true;
             }
@@ -78,17 +87,20 @@ if (isSnapshot) {
                 return false;
             }
             propagate(message, departs, size);
-return true;
-}
+            return true;
+        }
 
-private void propagate(Message message, long departs, int size) {
-long arrives = Math.max(lastArrival + 1, departs + delay());
+        private void propagate(Message message, long departs, int size) {
+            long arrives = Math.max(lastArrival + 1, departs + delay());
             lastArrival = arrives;
             outgoing.add(new Packet(message, departs, arrives, size));
             outgoingBytes += size;
-            pump(); }
+            pump();
+        }
 
-private List<Transmitter> transmitters() { return List.of(transmitter, snapshotTransmitter); }
+        private List<Transmitter> transmitters() {
+            return List.of(transmitter, snapshotTransmitter);
+        }
 
         /**
          * Snapshots use a separate connection. Its messages are ordered only among themselves, and a cut link drops
@@ -150,12 +162,12 @@ private List<Transmitter> transmitters() { return List.of(transmitter, snapshotT
             }
             Packet head = outgoing.peek();
             if (head != null && head.size == 0) {
-outgoing.remove();
-dispatch(listener -> listener.receiving(other().peer.member()));
-pump();
-return;
-}
-if (head != null
+                outgoing.remove();
+                dispatch(listener -> listener.receiving(other().peer.member()));
+                pump();
+                return;
+            }
+            if (head != null
                     && head.message instanceof LogEntries response
                     && network.fetchDelayer.intercept(
                             owner.node(), other().owner.node(), response)) {
@@ -196,22 +208,22 @@ if (head != null
                     to.owner.number() * 31L + owner.number(),
                     () -> from.node() + " -> " + to.owner.node() + " " + describe(message));
             dispatch(listener -> listener.received(from, message));
-}
+        }
 
-private void dispatch(Consumer<TransportListener> event) {
-End to = other();
-to.owner.dispatch(() -> {
-if (!to.closed) {
-to.lastRead = network.time.now();
-event.accept(to.owner.listener);
-}
-});
+        private void dispatch(Consumer<TransportListener> event) {
+            End to = other();
+            to.owner.dispatch(() -> {
+                if (!to.closed) {
+                    to.lastRead = network.time.now();
+                    event.accept(to.owner.listener);
+                }
+            });
         }
 
         /** Keeps the messages that left before the node died, and drops those that it was about to send. */
         void dropUnsent(long now) {
             diedAt = now;
-transmitters().forEach(Transmitter::clear);
+            transmitters().forEach(Transmitter::clear);
             outgoing.removeIf(packet -> packet.departs > diedAt);
         }
 
@@ -282,18 +294,19 @@ transmitters().forEach(Transmitter::clear);
     void pump() {
         first.pump();
         second.pump();
-resumeTransmission(); }
+        resumeTransmission();
+    }
 
-void resumeTransmission() {
-first.transmitters().forEach(Transmitter::resume);
-second.transmitters().forEach(Transmitter::resume);
-}
+    void resumeTransmission() {
+        first.transmitters().forEach(Transmitter::resume);
+        second.transmitters().forEach(Transmitter::resume);
+    }
 
     void restoreLatency() {
         if (!broken) {
             first.restoreLatency();
             second.restoreLatency();
-resumeTransmission();
+            resumeTransmission();
         }
     }
 
@@ -340,8 +353,8 @@ resumeTransmission();
             broken = true;
             first.outgoing.clear();
             second.outgoing.clear();
-first.transmitters().forEach(Transmitter::clear);
-second.transmitters().forEach(Transmitter::clear);
+            first.transmitters().forEach(Transmitter::clear);
+            second.transmitters().forEach(Transmitter::clear);
             network.trace.note(description);
         }
     }

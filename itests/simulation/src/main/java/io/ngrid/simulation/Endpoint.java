@@ -64,9 +64,11 @@ final class Endpoint implements Transport {
         return alive && !lanes.hasCrashed();
     }
 
-    boolean isPaused() { return lanes.isPaused(); }
+    boolean isPaused() {
+        return lanes.isPaused();
+    }
 
-/** Whether it would accept a connection now. */
+    /** Whether it would accept a connection now. */
     boolean isResponsive() {
         return isAlive() && !lanes.isPaused();
     }
@@ -104,7 +106,7 @@ final class Endpoint implements Transport {
         List<Runnable> events = List.copyOf(pendingEvents);
         pendingEvents.clear();
         events.forEach(Runnable::run);
-latest.values().forEach(Connection::resumeTransmission);
+        latest.values().forEach(Connection::resumeTransmission);
     }
 
     void resolve(Peer peer) {

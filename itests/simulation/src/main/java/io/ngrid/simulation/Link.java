@@ -11,25 +11,29 @@ final class Link {
     int duplicatesPerMillion;
 
     final Bandwidth bandwidth = new Bandwidth();
-private final Bandwidth senderPort;
-private final Bandwidth receiverPort;
-private int cuts;
+    private final Bandwidth senderPort;
+    private final Bandwidth receiverPort;
+    private int cuts;
 
     Link(long minDelayNanos, long maxDelayNanos, Bandwidth senderPort, Bandwidth receiverPort) {
-this.senderPort = senderPort;
-this.receiverPort = receiverPort;
+        this.senderPort = senderPort;
+        this.receiverPort = receiverPort;
         this.minDelayNanos = minDelayNanos;
         this.maxDelayNanos = maxDelayNanos;
     }
 
-    boolean isLimited() { return bandwidth.isLimited() || senderPort.isLimited() || receiverPort.isLimited(); }
+    boolean isLimited() {
+        return bandwidth.isLimited() || senderPort.isLimited() || receiverPort.isLimited();
+    }
 
-/** Returns the time at which bytes have passed this link and both ports. */
-long reserve(long bytes, long now) {
-return Math.max(bandwidth.reserve(bytes, now), Math.max(senderPort.reserve(bytes, now), receiverPort.reserve(bytes, now)));
-}
+    /** Returns the time at which bytes have passed this link and both ports. */
+    long reserve(long bytes, long now) {
+        return Math.max(
+                bandwidth.reserve(bytes, now),
+                Math.max(senderPort.reserve(bytes, now), receiverPort.reserve(bytes, now)));
+    }
 
-/** Blocks the link. Cuts nest: each needs its own call of {@link #heal}. */
+    /** Blocks the link. Cuts nest: each needs its own call of {@link #heal}. */
     void cut() {
         cuts++;
     }

@@ -56,15 +56,17 @@ final class LoadCaller {
     private void step() {
         for (due += callsPerStep; due >= 1 && mayCall(); due--) {
             pending++;
-SimulatedNode called = node;
+            SimulatedNode called = node;
             var unused = call().whenComplete((result, error) -> {
-                if (called != node) {return;}
-pending--;
+                if (called != node) {
+                    return;
+                }
+                pending--;
                 if (error == null) {
                     completed++;
                 } else if (error instanceof OutcomeUnknownException) {
                     unknown++;
-cluster.trace().note(node + ": " + error.getMessage());
+                    cluster.trace().note(node + ": " + error.getMessage());
                 } else {
                     notExecuted++;
                 }

@@ -18,7 +18,8 @@ final class LoadLock {
         String name = node + "-" + leaseNanos;
         timer = new LeaseTimer(leaseNanos, cluster.time().now());
         LockAction.Acquire acquire = new LockAction.Acquire(name, new UUID(0, 1), node.toString(), leaseNanos);
-        Result.Locked locked = (Result.Locked) cluster.await(node.client().write(acquire, leaseNanos)).result();
+        Result.Locked locked = (Result.Locked)
+                cluster.await(node.client().write(acquire, leaseNanos)).result();
         renewal = new LockAction.Renew(name, locked.token(), leaseNanos);
         step();
     }
@@ -29,10 +30,14 @@ final class LoadLock {
 
     private void step() {
         long now = cluster.time().now();
-        if (node.isUp() && !node.isPaused() && isHeld() && timer.isDue(now)) { var unused = timer.renew(now, () -> node.client().renew(renewal, renewal.leaseNanos()).thenAccept(done -> {
-                if (done.flag()) {
-                    timer.acknowledged(now, cluster.time().now());
-                } }));
+        if (node.isUp() && !node.isPaused() && isHeld() && timer.isDue(now)) {
+            var unused = timer.renew(
+                    now,
+                    () -> node.client().renew(renewal, renewal.leaseNanos()).thenAccept(done -> {
+                        if (done.flag()) {
+                            timer.acknowledged(now, cluster.time().now());
+                        }
+                    }));
         }
         cluster.time().at(now + LeaseTimer.RETRY_NANOS / 10, this::step);
     }

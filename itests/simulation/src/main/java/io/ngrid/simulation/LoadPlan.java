@@ -61,13 +61,17 @@ record LoadPlan(
                 (int) (calls == Calls.OFFERS ? Plan.pick(random, 0, 1, nodes) : Plan.pick(random, 1, 2)),
                 calls,
                 (int) Plan.pick(random, 4 << 10, 20_000, 64 << 10, 64 << 10, 300_000, 1 << 20),
-                slowDisks ? Bandwidth.UNLIMITED : (nodes == 3 || calls != Calls.OFFERS ? 10 : Plan.pick(random, 10, 20)) * Bandwidth.MEGABIT,
+                slowDisks
+                        ? Bandwidth.UNLIMITED
+                        : (nodes == 3 || calls != Calls.OFFERS ? 10 : Plan.pick(random, 10, 20)) * Bandwidth.MEGABIT,
                 slowDisks ? 2 << 20 : Bandwidth.UNLIMITED,
                 Plan.pick(random, 1, 1, 10, 40) * MILLI,
                 Plan.pick(random, 1, 1, 5, 30) * MILLI,
                 Plan.pick(random, 6, 15, 30, 100, 100) / 10.0,
                 random.nextBoolean(),
-                calls == Calls.POLLS ? Disturbance.NONE : Disturbance.values()[1 + random.nextInt(Disturbance.values().length - 1)]);
+                calls == Calls.POLLS
+                        ? Disturbance.NONE
+                        : Disturbance.values()[1 + random.nextInt(Disturbance.values().length - 1)]);
     }
 
     int callers() {

@@ -3,14 +3,14 @@ package io.ngrid.simulation;
 import static io.ngrid.simulation.LoadPlan.ELECTION_TIMEOUT;
 import static io.ngrid.simulation.SimulatedCluster.SECOND;
 
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.testkit.Loss;
-import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -146,7 +146,10 @@ final class LoadSimulation {
         require(epoch() == epoch, "[E8]", "the load has caused " + (epoch() - epoch) + " epochs " + phase);
         // Each caller's last call may complete just after the measurement.
         double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control - callers.size();
-        require(completed >= expected, "[R8]", completed + " calls complete " + phase + ", and " + control + " in the control");
+        require(
+                completed >= expected,
+                "[R8]",
+                completed + " calls complete " + phase + ", and " + control + " in the control");
         require(unknown == 0, "[R8]", unknown + " calls have an unknown outcome " + phase);
         for (LoadLock lock : locks) {
             require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
@@ -157,8 +160,9 @@ final class LoadSimulation {
         long before = sum(caller -> caller.completed);
         cluster.time().runFor(plan.periodNanos());
         long completed = sum(caller -> caller.completed) - before;
-        cluster.trace().note("load " + phase + ": completed=" + completed + " unknown=" + sum(caller -> caller.unknown)
-                + " notExecuted=" + sum(caller -> caller.notExecuted));
+        cluster.trace()
+                .note("load " + phase + ": completed=" + completed + " unknown=" + sum(caller -> caller.unknown)
+                        + " notExecuted=" + sum(caller -> caller.notExecuted));
         return completed;
     }
 
@@ -176,8 +180,12 @@ final class LoadSimulation {
             case CONNECTIONS_BREAK -> followers.forEach(node -> network.sever(leader.id(), node.id()));
             case LEADER_IS_KILLED -> loseLeader(() -> leader.crash(Loss.NONE));
             case LEADER_HANGS -> loseLeader(leader::pause);
-            case LEADER_CANNOT_SEND -> loseLeader(() -> followers.forEach(node -> network.link(leader.id(), node.id()).cut()));
-            case LEADER_CANNOT_RECEIVE -> loseLeader(() -> followers.forEach(node -> network.link(node.id(), leader.id()).cut()));
+            case LEADER_CANNOT_SEND ->
+                loseLeader(() -> followers.forEach(
+                        node -> network.link(leader.id(), node.id()).cut()));
+            case LEADER_CANNOT_RECEIVE ->
+                loseLeader(() -> followers.forEach(
+                        node -> network.link(node.id(), leader.id()).cut()));
             case ONE_LINK_BREAKS -> {
                 network.link(leader.id(), cluster.node(1).id()).cut();
                 network.link(cluster.node(1).id(), leader.id()).cut();
@@ -189,7 +197,9 @@ final class LoadSimulation {
     private void loseLeader(Runnable fault) {
         fault.run();
         healthy.remove(leader);
-        callers.stream().filter(caller -> caller.node == leader).forEach(caller -> caller.moveTo(cluster.node(plan.nodes() - 1)));
+        callers.stream()
+                .filter(caller -> caller.node == leader)
+                .forEach(caller -> caller.moveTo(cluster.node(plan.nodes() - 1)));
     }
 
     private long epoch() {

@@ -128,7 +128,9 @@ final class PersistentFault {
 
     private boolean isWorkingVoter(SimulatedNode node) {
         Configuration configuration = cluster.configuration();
-        return node.isMember() && configuration != null && configuration.voters().stream().anyMatch(node::is);
+        return node.isMember()
+                && configuration != null
+                && configuration.voters().stream().anyMatch(node::is);
     }
 
     private boolean mustBeServed(SimulatedNode node) {

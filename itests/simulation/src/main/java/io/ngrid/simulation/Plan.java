@@ -79,7 +79,7 @@ record Plan(
     static final long LAST_SEED_WITHOUT_SIZES = 700_000;
 
     static final long LAST_SEED_WITHOUT_COORDINATION = 800_000;
-static final long LAST_SEED_WITHOUT_BANDWIDTH = 900_000;
+    static final long LAST_SEED_WITHOUT_BANDWIDTH = 900_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -189,9 +189,11 @@ static final long LAST_SEED_WITHOUT_BANDWIDTH = 900_000;
     }
 
     /** Whether the ports are slow while faults are injected, so that messages arrive in parts. */
-boolean hasSlowPorts() { return seed > LAST_SEED_WITHOUT_BANDWIDTH && seed % 8 < 3; }
+    boolean hasSlowPorts() {
+        return seed > LAST_SEED_WITHOUT_BANDWIDTH && seed % 8 < 3;
+    }
 
-SizeLimits limits() {
+    SizeLimits limits() {
         return hasScaledLimits() ? SCALED_LIMITS : SizeLimits.DEFAULT;
     }
 

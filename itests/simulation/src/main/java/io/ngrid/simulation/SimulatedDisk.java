@@ -33,8 +33,10 @@ final class SimulatedDisk implements Disk {
         /** Duration of the next fsync. */
         long forceNanos();
 
-/** The time that the disk needs for an amount of data. */
-default long transferNanos(long bytes) { return 0; }
+        /** The time that the disk needs for an amount of data. */
+        default long transferNanos(long bytes) {
+            return 0;
+        }
     }
 
     /** Aborts the current turn because the node has crashed. */
@@ -220,7 +222,7 @@ default long transferNanos(long bytes) { return 0; }
                 length += source.remaining();
                 zeros = zeros && isZero(source); // preallocation
             }
-machine.busy(zeros ? 0 : machine.transferNanos(length));
+            machine.busy(zeros ? 0 : machine.transferNanos(length));
             use(path);
             try {
                 file.write(sources, position);

@@ -34,8 +34,8 @@ final class SimulatedNode {
         long minForceNanos = 50_000;
         long maxForceNanos = 1_000_000;
         long maxWakeNanos = 20_000;
-/** The bytes per second at which each lane can write. */
-long diskRate = Bandwidth.UNLIMITED;
+        /** The bytes per second at which each lane can write. */
+        long diskRate = Bandwidth.UNLIMITED;
 
         long segmentBytes = 256 << 10;
         int largeBodyBytes = StorageOptions.NEVER;
@@ -501,9 +501,11 @@ long diskRate = Bandwidth.UNLIMITED;
     }
 
     /** See {@link EventLoopClient.Inbox#backlogLimit}. */
-long backlogLimit() { return Objects.requireNonNull(engine).backlogLimit(); }
+    long backlogLimit() {
+        return Objects.requireNonNull(engine).backlogLimit();
+    }
 
-/** The source of map change notifications. */
+    /** The source of map change notifications. */
     MapWatch maps() {
         return Objects.requireNonNull(engine).watch();
     }
@@ -606,7 +608,9 @@ long backlogLimit() { return Objects.requireNonNull(engine).backlogLimit(); }
             return cluster.time().random().nextLong(machine.minForceNanos, machine.maxForceNanos + 1);
         }
 
-@Override
-public long transferNanos(long bytes) { return bytes * SimulatedCluster.SECOND / machine.diskRate; }
+        @Override
+        public long transferNanos(long bytes) {
+            return bytes * SimulatedCluster.SECOND / machine.diskRate;
+        }
     }
 }

@@ -131,10 +131,10 @@ public final class Simulation {
             cluster.add(machine, plan.maxDelayNanos() / 20, plan.maxDelayNanos());
         }
         if (plan.hasSlowPorts()) {
-cluster.network().segmentBytes = 1_500;
-cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
-}
-recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALUES));
+            cluster.network().segmentBytes = 1_500;
+            cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
+        }
+        recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALUES));
         recorder.padValues(plan.sharesBodies() ? 700 : 0);
         workload = new Workload(cluster, plan, recorder);
         consumers =
@@ -176,8 +176,10 @@ recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALU
      * @return the result
      */
     public static Outcome run(long seed, Options options, @Nullable Consumer<String> listener) {
-        if (LoadPlan.isLoadSeed(seed)) { return LoadSimulation.run(LoadPlan.of(seed), options.components(), listener); }
-Plan plan = Plan.of(seed, options);
+        if (LoadPlan.isLoadSeed(seed)) {
+            return LoadSimulation.run(LoadPlan.of(seed), options.components(), listener);
+        }
+        Plan plan = Plan.of(seed, options);
         Simulation simulation = new Simulation(plan, options, listener);
         Violation violation = null;
         try {

@@ -61,9 +61,9 @@ final class StateMonitor implements LogMonitor.CommitListener {
     private final Set<String> servedAsReads = new HashSet<>();
 
     private long epoch;
-private GridState stateAtEpochStart = GridState.EMPTY;
+    private GridState stateAtEpochStart = GridState.EMPTY;
 
-StateMonitor(InvariantMonitor monitor) {
+    StateMonitor(InvariantMonitor monitor) {
         this.monitor = monitor;
         this.reasons = new ReasonMonitor(monitor);
     }
@@ -75,10 +75,10 @@ StateMonitor(InvariantMonitor monitor) {
         monitor.members.committed(entry);
         try {
             GridState before = states.get(states.size() - 1);
-if (entry.epoch() != epoch) {
-epoch = entry.epoch();
-stateAtEpochStart = before;
-}
+            if (entry.epoch() != epoch) {
+                epoch = entry.epoch();
+                stateAtEpochStart = before;
+            }
             boolean timersContinue = EpochStart.isPlanned(entry) // [Q8]
                     || (before.level() >= FeatureLevel.PLANNED_TRANSFERS
                             && before.queues().isEmpty()
@@ -104,7 +104,7 @@ stateAtEpochStart = before;
             Command command = entry.kind() == EntryKind.COMMAND ? CommandCodec.decode(entry.payload()) : null;
             if (command instanceof Command.Execute execute) {
                 execute.readEmpty().forEach(sequence -> servedAsReads.add(execute.session() + "/" + sequence));
-checkRetry(entry, execute);
+                checkRetry(entry, execute);
             } else if (command instanceof Command.Batch batch) {
                 batch.readEmpty().forEach(sequence -> servedAsReads.add(batch.session() + "/" + sequence));
             } else if (command instanceof Command.DropElements drop) {
@@ -133,12 +133,16 @@ checkRetry(entry, execute);
     }
 
     /** A leader has applied all entries of earlier epochs, so it must not append their bodies again [S3]. */
-private void checkRetry(LogEntry entry, Command.Execute execute) {
-monitor.require(execute.action().bytes() < 1_000 || !lostStates.isEmpty() || !stateAtEpochStart.isSettled(execute.session(), execute.sequence()),
-"[S3]", () -> "entry " + entry.index() + " repeats the body of a write that an earlier epoch has settled");
-}
+    private void checkRetry(LogEntry entry, Command.Execute execute) {
+        monitor.require(
+                execute.action().bytes() < 1_000
+                        || !lostStates.isEmpty()
+                        || !stateAtEpochStart.isSettled(execute.session(), execute.sequence()),
+                "[S3]",
+                () -> "entry " + entry.index() + " repeats the body of a write that an earlier epoch has settled");
+    }
 
-/** Passes a result to the other monitors. It may be the cached result of a retry. */
+    /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
         if (HeldEntryMonitor.concerns(action)) {
             if (operations.add(operation)) {

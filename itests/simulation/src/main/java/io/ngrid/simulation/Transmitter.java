@@ -48,7 +48,10 @@ final class Transmitter {
         if (queuedOffset > socketEnd && !network.hasRoom(queuedOffset - socketEnd + size)) {
             return false;
         }
-        if (ClientResponse.isLarge(message) && largeResponseBytesAfter(socketEnd) >= ClientResponse.MAX_BUFFERED_BYTES) { return false; }
+        if (ClientResponse.isLarge(message)
+                && largeResponseBytesAfter(socketEnd) >= ClientResponse.MAX_BUFFERED_BYTES) {
+            return false;
+        }
         queuedOffset += size;
         queue.add(new Queued(message, departs, queuedOffset));
         resume();
@@ -56,10 +59,13 @@ final class Transmitter {
     }
 
     private long largeResponseBytesAfter(long offset) {
-return queue.stream().filter(queued -> queued.endOffset > offset && ClientResponse.isLarge(queued.message)).mapToLong(queued -> Connection.size(queued.message)).sum();
-}
+        return queue.stream()
+                .filter(queued -> queued.endOffset > offset && ClientResponse.isLarge(queued.message))
+                .mapToLong(queued -> Connection.size(queued.message))
+                .sum();
+    }
 
-/** Transmits the next segment, unless one is in transmission or the link is blocked. */
+    /** Transmits the next segment, unless one is in transmission or the link is blocked. */
     void resume() {
         Queued head = queue.peek();
         offsetAtPause = paused.getAsBoolean() ? offsetAtPause : sentOffset;

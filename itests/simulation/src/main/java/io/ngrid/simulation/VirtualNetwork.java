@@ -33,7 +33,7 @@ final class VirtualNetwork {
 
     private record Port(Bandwidth out, Bandwidth in) {}
 
-final VirtualTime time;
+    final VirtualTime time;
     final Trace trace;
     final Observer observer;
     final long electionTimeoutNanos;
@@ -47,13 +47,13 @@ final VirtualTime time;
     Predicate<Message> dropped = message -> false;
 
     /** The unit in which a link with limited bandwidth transmits messages. */
-int segmentBytes = 8 << 10;
+    int segmentBytes = 8 << 10;
 
-/** What the operating system buffers for one direction of a connection on such a link. */
-int socketBufferBytes = 256 << 10;
+    /** What the operating system buffers for one direction of a connection on such a link. */
+    int socketBufferBytes = 256 << 10;
 
-private final TreeMap<NodeId, Port> ports = new TreeMap<>();
-private @Nullable SettledRequests settledRequests;
+    private final TreeMap<NodeId, Port> ports = new TreeMap<>();
+    private @Nullable SettledRequests settledRequests;
 
     private final TreeMap<NodeId, Endpoint> endpoints = new TreeMap<>();
     private final TreeMap<NodeId, TreeMap<NodeId, Link>> links = new TreeMap<>();
@@ -83,17 +83,21 @@ private @Nullable SettledRequests settledRequests;
         links.put(node, outgoing);
     }
 
-    private Port port(NodeId node) { return ports.computeIfAbsent(node, added -> new Port(new Bandwidth(), new Bandwidth())); }
+    private Port port(NodeId node) {
+        return ports.computeIfAbsent(node, added -> new Port(new Bandwidth(), new Bandwidth()));
+    }
 
-/** Limits each direction of a node's port, which all its links share. */
-void limitPort(NodeId node, long bytesPerSecond) {
-port(node).out.bytesPerSecond = bytesPerSecond;
-port(node).in.bytesPerSecond = bytesPerSecond;
-}
+    /** Limits each direction of a node's port, which all its links share. */
+    void limitPort(NodeId node, long bytesPerSecond) {
+        port(node).out.bytesPerSecond = bytesPerSecond;
+        port(node).in.bytesPerSecond = bytesPerSecond;
+    }
 
-void limitPorts(long bytesPerSecond) { nodes().forEach(node -> limitPort(node, bytesPerSecond)); }
+    void limitPorts(long bytesPerSecond) {
+        nodes().forEach(node -> limitPort(node, bytesPerSecond));
+    }
 
-private TreeMap<NodeId, Link> linksFrom(NodeId from) {
+    private TreeMap<NodeId, Link> linksFrom(NodeId from) {
         TreeMap<NodeId, Link> outgoing = links.get(from);
         if (outgoing == null) {
             throw new IllegalArgumentException("no node " + from);
@@ -166,7 +170,7 @@ private TreeMap<NodeId, Link> linksFrom(NodeId from) {
 
     /** Restores normal latency, including for messages in flight, unlimited ports, and the production buffer limit. */
     void restoreLatency() {
-limitPorts(Bandwidth.UNLIMITED);
+        limitPorts(Bandwidth.UNLIMITED);
         maxOutboundBytes = TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES;
         for (NodeId one : nodes()) {
             Endpoint endpoint = endpoints.get(one);

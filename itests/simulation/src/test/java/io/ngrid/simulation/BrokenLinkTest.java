@@ -81,8 +81,11 @@ class BrokenLinkTest {
         cluster.time().runFor(10 * TIMEOUT);
 
         assertThat(cluster.node(5).isLeader()).isTrue();
-        assertThat(status(cluster.node(1)).reason()).contains("link between node-1 and node-5").doesNotContain("election");
-        assertThat(status(cluster.node(5)).reason()).isEqualTo("node-1 is unreachable because its link to this node is broken: 1 more may fail");
+        assertThat(status(cluster.node(1)).reason())
+                .contains("link between node-1 and node-5")
+                .doesNotContain("election");
+        assertThat(status(cluster.node(5)).reason())
+                .isEqualTo("node-1 is unreachable because its link to this node is broken: 1 more may fail");
     }
 
     @Test
@@ -107,7 +110,10 @@ class BrokenLinkTest {
         cut(cluster.node(1), cluster.node(2)); // node-2 notices the crash only after a timeout
         cluster.node(1).crash();
 
-        assertThat(cluster.time().tryRunUntil(() -> !leader.isLeader() || !brokenLinks(leader).isEmpty(), 10 * TIMEOUT)).isFalse();
+        assertThat(cluster.time()
+                        .tryRunUntil(
+                                () -> !leader.isLeader() || !brokenLinks(leader).isEmpty(), 10 * TIMEOUT))
+                .isFalse();
     }
 
     private void cut(SimulatedNode one, SimulatedNode other) {
@@ -116,7 +122,8 @@ class BrokenLinkTest {
     }
 
     private void assertServed(SimulatedNode node) {
-        cluster.await(node.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 5 * TIMEOUT));
+        cluster.await(
+                node.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 5 * TIMEOUT));
     }
 
     private static NodeStatus status(SimulatedNode node) {

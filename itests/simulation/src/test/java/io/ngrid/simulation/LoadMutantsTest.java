@@ -22,26 +22,86 @@ class LoadMutantsTest {
     private static final String LINK = SlowLinkTest.class.getName() + "#";
 
     private static final List<MutationCase> CASES = List.of(
-        new MutationCase(Mutant.of("200", "contact confirms reads", ELECTION + "ElectionCore.java", "fetcher.onContact(from);",
-            "state.emit(new ElectionEffect.Echoed(from, rounds.current()));"), LINK + "contactWithADeposedLeaderConfirmsNoRead"),
-        new MutationCase(Mutant.of("201", "a part of a message is no contact", LOOP + "PeerDispatcher.java", "dispatch(() -> onContact(from, node.now()));", ""),
-            LOAD + "elementsThatOutlastTheElectionTimeoutCauseNoElection"),
-        new MutationCase(Mutant.of("202", "the proxy's windows do not adapt", SESSION + "CallWindow.java", "window.limit() - chargedBytes", "Long.MAX_VALUE"),
-            LOAD + "callersThatCannotBlockGetDefiniteResults"),
-        new MutationCase(Mutant.of("203", "calls are sent until they time out", SESSION + "CallWindow.java", "long expected = responseNanos();", "long expected = 0;"),
-            LOAD + "callersThatCannotBlockGetDefiniteResults"),
-        new MutationCase(Mutant.of("204", "renewals wait in the backlog", SESSION + "EventLoopClient.java", "write.renews = true;", ""),
-            LOAD + "callersThatCannotBlockGetDefiniteResults"),
-        new MutationCase(Mutant.of("205", "admission ignores the drain rate", SESSION + "Backlog.java", "enabled && hasLeader", "false"),
-            LOAD + "blockedCallersRecoverFromAPause"),
-        new MutationCase(Mutant.of("206", "retries repeat settled bodies", LOOP + "leader/WriteSequencer.java", "omitsBody ?", "false ?"),
-            LOAD + "blockedCallersRecoverFromAPause"),
-        new MutationCase(Mutant.of("207", "results wait behind large answers", LOOP + "ProxyLink.java", "boolean hasData = hasData(response);", "boolean hasData = true;"),
-            LOAD + "largeAnswersEndNoLease"),
-        new MutationCase(Mutant.of("208", "a slow leader yields to an equally slow disk", LOOP + "group/FsyncMonitor.java", "outpacedWrites < MIN_SLOW_WRITES", "false"),
-            LOAD + "equallySlowDisksCauseNoTransfer"),
-        new MutationCase(Mutant.of("209", "a better connected voter never takes over", ELECTION + "SuccessorPolicy.java", "strandedReachedBy(voter, live) > 0", "false"),
-            LOAD + "strandedVoterIsServedAlthoughEveryNodeHasABacklog"));
+            new MutationCase(
+                    Mutant.of(
+                            "200",
+                            "contact confirms reads",
+                            ELECTION + "ElectionCore.java",
+                            "fetcher.onContact(from);",
+                            "state.emit(new ElectionEffect.Echoed(from, rounds.current()));"),
+                    LINK + "contactWithADeposedLeaderConfirmsNoRead"),
+            new MutationCase(
+                    Mutant.of(
+                            "201",
+                            "a part of a message is no contact",
+                            LOOP + "PeerDispatcher.java",
+                            "dispatch(() -> onContact(from, node.now()));",
+                            ""),
+                    LOAD + "elementsThatOutlastTheElectionTimeoutCauseNoElection"),
+            new MutationCase(
+                    Mutant.of(
+                            "202",
+                            "the proxy's windows do not adapt",
+                            SESSION + "CallWindow.java",
+                            "window.limit() - chargedBytes",
+                            "Long.MAX_VALUE"),
+                    LOAD + "callersThatCannotBlockGetDefiniteResults"),
+            new MutationCase(
+                    Mutant.of(
+                            "203",
+                            "calls are sent until they time out",
+                            SESSION + "CallWindow.java",
+                            "long expected = responseNanos();",
+                            "long expected = 0;"),
+                    LOAD + "callersThatCannotBlockGetDefiniteResults"),
+            new MutationCase(
+                    Mutant.of(
+                            "204",
+                            "renewals wait in the backlog",
+                            SESSION + "EventLoopClient.java",
+                            "write.renews = true;",
+                            ""),
+                    LOAD + "callersThatCannotBlockGetDefiniteResults"),
+            new MutationCase(
+                    Mutant.of(
+                            "205",
+                            "admission ignores the drain rate",
+                            SESSION + "Backlog.java",
+                            "enabled && hasLeader",
+                            "false"),
+                    LOAD + "blockedCallersRecoverFromAPause"),
+            new MutationCase(
+                    Mutant.of(
+                            "206",
+                            "retries repeat settled bodies",
+                            LOOP + "leader/WriteSequencer.java",
+                            "omitsBody ?",
+                            "false ?"),
+                    LOAD + "blockedCallersRecoverFromAPause"),
+            new MutationCase(
+                    Mutant.of(
+                            "207",
+                            "results wait behind large answers",
+                            LOOP + "ProxyLink.java",
+                            "boolean hasData = hasData(response);",
+                            "boolean hasData = true;"),
+                    LOAD + "largeAnswersEndNoLease"),
+            new MutationCase(
+                    Mutant.of(
+                            "208",
+                            "a slow leader yields to an equally slow disk",
+                            LOOP + "group/FsyncMonitor.java",
+                            "outpacedWrites < MIN_SLOW_WRITES",
+                            "false"),
+                    LOAD + "equallySlowDisksCauseNoTransfer"),
+            new MutationCase(
+                    Mutant.of(
+                            "209",
+                            "a better connected voter never takes over",
+                            ELECTION + "SuccessorPolicy.java",
+                            "strandedReachedBy(voter, live) > 0",
+                            "false"),
+                    LOAD + "strandedVoterIsServedAlthoughEveryNodeHasABacklog"));
 
     static List<MutationCase> selected() {
         return MutationCase.selected(CASES);

@@ -19,7 +19,8 @@ class LoadTest {
     }
 
     private static void onSlowPorts(int callingNodes, Calls calls, int bytes, boolean blocks, Disturbance disturbance) {
-        run(new LoadPlan(1, 3, callingNodes, calls, bytes, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, blocks, disturbance));
+        run(new LoadPlan(
+                1, 3, callingNodes, calls, bytes, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, blocks, disturbance));
     }
 
     @Test
@@ -54,13 +55,26 @@ class LoadTest {
     @Test
     @Tag("slow")
     void equallySlowDisksCauseNoTransfer() {
-        run(new LoadPlan(1, 3, 1, Calls.OFFERS, 1 << 20, Bandwidth.UNLIMITED, 2 << 20, 40 * MILLI, MILLI, 10, true, Disturbance.NONE));
+        run(new LoadPlan(
+                1,
+                3,
+                1,
+                Calls.OFFERS,
+                1 << 20,
+                Bandwidth.UNLIMITED,
+                2 << 20,
+                40 * MILLI,
+                MILLI,
+                10,
+                true,
+                Disturbance.NONE));
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("full")
     void sevenNodesRecover(Disturbance disturbance) {
-        run(new LoadPlan(1, 7, 7, Calls.OFFERS, 64 << 10, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, false, disturbance));
+        run(new LoadPlan(
+                1, 7, 7, Calls.OFFERS, 64 << 10, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, false, disturbance));
     }
 }

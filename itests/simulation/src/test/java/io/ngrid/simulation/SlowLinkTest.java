@@ -32,7 +32,8 @@ class SlowLinkTest {
         }
         cluster.startAll();
         cluster.time().runUntil(leader::isLeader, TIMEOUT);
-        cluster.await(leader.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(
+                leader.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
         cluster.time().runFor(SECOND);
     }
 
@@ -77,7 +78,9 @@ class SlowLinkTest {
         CompletableFuture<?> read = leader.client().read(new Query.QueueSize("orders"), TIMEOUT);
         cluster.time().runFor(SECOND);
 
-        assertThat(leader.isLeader()).as("the contact keeps it from stepping down").isTrue();
+        assertThat(leader.isLeader())
+                .as("the contact keeps it from stepping down")
+                .isTrue();
         assertThat(read).isNotDone();
     }
 
@@ -89,8 +92,8 @@ class SlowLinkTest {
         long index = applied(leader);
 
         // The lag is approximate, so the throttle can admit one more write.
-cluster.await(offer(leader, 3 * MIB));
-cluster.await(offer(leader, 1));
+        cluster.await(offer(leader, 3 * MIB));
+        cluster.await(offer(leader, 1));
         cluster.time().runFor(SECOND);
 
         assertThat(applied(cluster.node(1))).isGreaterThanOrEqualTo(index);

@@ -70,7 +70,7 @@ public final class ElectionCore implements Election {
     private boolean dispatch(ElectionEvent event) {
         if (event instanceof ElectionEvent.LogChanged log) {
             state.setLastPosition(log.last());
-state.setCommitIndex(log.commitIndex());
+            state.setCommitIndex(log.commitIndex());
             heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
             return state.leaderTracker.leader() == null;
         }
@@ -91,8 +91,8 @@ state.setCommitIndex(log.commitIndex());
         if (event instanceof ElectionEvent.Received received) {
             received(received.from(), received.message());
         } else if (event instanceof ElectionEvent.Contact contact) {
-contact(contact.from());
-} else if (event instanceof ElectionEvent.Connected connected) {
+            contact(contact.from());
+        } else if (event instanceof ElectionEvent.Connected connected) {
             connected(connected.peer());
         } else if (event instanceof ElectionEvent.Disconnected disconnected) {
             disconnected(disconnected.peer());
@@ -158,15 +158,18 @@ contact(contact.from());
     }
 
     /** [E8] Contact only postpones timeouts. It is no echo, and does not restore a lost leader, which may have stepped down. */
-private void contact(Member from) {
-// A leader that has restarted is not mistaken for its former run, because a new connection begins without a heartbeat.
-if (state.peers.onContact(from, state.now()) && state.hasLeader() && state.leaderTracker.isLeader(from.node())) {
-state.leaderTracker.onContact(from.node(), state.ballot.epoch(), state.now());
-}
-fetcher.onContact(from);
-}
+    private void contact(Member from) {
+        // A leader that has restarted is not mistaken for its former run, because a new connection begins without a
+        // heartbeat.
+        if (state.peers.onContact(from, state.now())
+                && state.hasLeader()
+                && state.leaderTracker.isLeader(from.node())) {
+            state.leaderTracker.onContact(from.node(), state.ballot.epoch(), state.now());
+        }
+        fetcher.onContact(from);
+    }
 
-private boolean leaderSeen(NodeId leader, long epoch) {
+    private boolean leaderSeen(NodeId leader, long epoch) {
         if (epoch < state.ballot.epoch()) {
             return false; // it will learn the higher epoch from our heartbeats
         }

@@ -46,11 +46,11 @@ final class ElectionState {
     private final long startupGraceEndNanos;
     private Configuration configuration;
     private LogPosition last;
-private long commitIndex = Long.MAX_VALUE;
+    private long commitIndex = Long.MAX_VALUE;
     private boolean degraded;
     private boolean full;
     private boolean saturated;
-private boolean hangs;
+    private boolean hangs;
     private long hangsSinceNanos;
     private boolean closing;
     private @Nullable Long asideUntilNanos;
@@ -140,11 +140,15 @@ private boolean hangs;
     }
 
     /** The end of the log, without the entries that are known to await their commit. */
-long committedIndex() { return Math.min(commitIndex, last.index()); }
+    long committedIndex() {
+        return Math.min(commitIndex, last.index());
+    }
 
-void setCommitIndex(long index) { commitIndex = index; }
+    void setCommitIndex(long index) {
+        commitIndex = index;
+    }
 
-void setLastPosition(LogPosition end) {
+    void setLastPosition(LogPosition end) {
         last = checked(end);
     }
 
@@ -201,10 +205,12 @@ void setLastPosition(LogPosition end) {
     }
 
     /** [D3] Whether this leader should transfer leadership to a voter with a healthy disk. */
-boolean yieldsToHealthierDisk() { return full && !saturated; }
+    boolean yieldsToHealthierDisk() {
+        return full && !saturated;
+    }
 
-void diskChanged(boolean isFull, boolean nowHangs, boolean isSaturated) {
-saturated = isSaturated;
+    void diskChanged(boolean isFull, boolean nowHangs, boolean isSaturated) {
+        saturated = isSaturated;
         full = isFull;
         hangsSinceNanos = hangs && nowHangs ? hangsSinceNanos : now();
         hangs = nowHangs;

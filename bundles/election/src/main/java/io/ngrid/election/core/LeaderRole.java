@@ -95,13 +95,16 @@ final class LeaderRole {
     }
 
     /** [E5] Whether a voter has echoed recently, or still follows this leader although data delays its echoes [E8]. */
-boolean isActive(Member voter) {
-return rounds.isActive(voter, state.now()) || follows(state.peers.current(voter, state.now()));
-}
+    boolean isActive(Member voter) {
+        return rounds.isActive(voter, state.now()) || follows(state.peers.current(voter, state.now()));
+    }
 
-private boolean follows(@Nullable Heartbeat heartbeat) {
-return heartbeat != null && heartbeat.healthy() && heartbeat.epoch() == state.ballot.epoch() && state.self.node().equals(heartbeat.leader());
-}
+    private boolean follows(@Nullable Heartbeat heartbeat) {
+        return heartbeat != null
+                && heartbeat.healthy()
+                && heartbeat.epoch() == state.ballot.epoch()
+                && state.self.node().equals(heartbeat.leader());
+    }
 
     private List<Member> activeVoters(boolean grace) {
         List<Member> live = grace ? state.liveMembers() : List.of();

@@ -73,11 +73,13 @@ final class LogFetcher {
     }
 
     /** The response may be arriving over a slow link, where another fetch would only queue behind it [E8]. */
-void onContact(Member peer) {
-if (peer.node().equals(from)) { deadlineNanos = state.now() + state.timeoutNanos / 2; }
-}
+    void onContact(Member peer) {
+        if (peer.node().equals(from)) {
+            deadlineNanos = state.now() + state.timeoutNanos / 2;
+        }
+    }
 
-void disconnected(Member peer) {
+    void disconnected(Member peer) {
         if (!appending && peer.node().equals(from)) {
             failed("the connection was lost");
         }

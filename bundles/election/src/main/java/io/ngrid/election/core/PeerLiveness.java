@@ -78,21 +78,25 @@ final class PeerLiveness {
     }
 
     /** [E8] Keeps the last heartbeat of a peer valid. Returns false if it has sent none on this connection. */
-boolean onContact(Member from, long nowNanos) {
-Peer peer = peers.get(from.node());
-if (peer == null || peer.heartbeat == null || !peer.member.equals(from)) { return false; }
-peer.lastContactNanos = nowNanos;
-return true;
-}
+    boolean onContact(Member from, long nowNanos) {
+        Peer peer = peers.get(from.node());
+        if (peer == null || peer.heartbeat == null || !peer.member.equals(from)) {
+            return false;
+        }
+        peer.lastContactNanos = nowNanos;
+        return true;
+    }
 
-/** The last heartbeat of a member that has made contact within an election timeout, or null. */
-@Nullable
-Heartbeat current(Member member, long nowNanos) {
-Peer peer = peers.get(member.node());
-return peer != null && peer.member.equals(member) && nowNanos - peer.lastContactNanos < timeoutNanos ? peer.heartbeat : null;
-}
+    /** The last heartbeat of a member that has made contact within an election timeout, or null. */
+    @Nullable
+    Heartbeat current(Member member, long nowNanos) {
+        Peer peer = peers.get(member.node());
+        return peer != null && peer.member.equals(member) && nowNanos - peer.lastContactNanos < timeoutNanos
+                ? peer.heartbeat
+                : null;
+    }
 
-Echo echoFor(NodeId node) {
+    Echo echoFor(NodeId node) {
         Peer peer = peers.get(node);
         return peer == null ? Echo.NONE : peer.echo;
     }
@@ -116,9 +120,7 @@ Echo echoFor(NodeId node) {
         List<Voter> voters = new ArrayList<>();
         for (Peer peer : peers.values()) {
             Heartbeat last = peer.heartbeat;
-            if (last != null
-                    && nowNanos - peer.lastContactNanos < timeoutNanos
-                    && configuration.isVoter(peer.member)) {
+            if (last != null && nowNanos - peer.lastContactNanos < timeoutNanos && configuration.isVoter(peer.member)) {
                 voters.add(new Voter(peer.member, last));
             }
         }

@@ -149,7 +149,9 @@ final class SuccessorPolicy {
     }
 
     long strandedReachedBy(PeerLiveness.Voter voter, List<PeerLiveness.Voter> live) {
-        return stranded(live).stream().filter(other -> reaches(voter, other, live)).count();
+        return stranded(live).stream()
+                .filter(other -> reaches(voter, other, live))
+                .count();
     }
 
     /** Whether a voter stands aside, in which case leadership stays where an operator has moved it. */

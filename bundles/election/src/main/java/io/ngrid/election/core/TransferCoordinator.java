@@ -48,9 +48,9 @@ final class TransferCoordinator {
     private static final int LINK_WINDOW_TIMEOUTS = 60;
 
     /** The election timeouts for which an automatic transfer waits until the writes in flight are committed. */
-private static final int MAX_DRAIN_TIMEOUTS = 8;
+    private static final int MAX_DRAIN_TIMEOUTS = 8;
 
-/** [E6] How long leadership stays where an operator has moved it. */
+    /** [E6] How long leadership stays where an operator has moved it. */
     static final long STAND_ASIDE_NANOS = 600_000_000_000L;
 
     /** Maximum time that a closing node waits for a successor. Its pending calls also need time to complete [S4]. */
@@ -83,7 +83,7 @@ private static final int MAX_DRAIN_TIMEOUTS = 8;
     private boolean sent;
     private long attempt;
     private long startNanos;
-private long drainEndNanos;
+    private long drainEndNanos;
     private long startEpoch;
 
     TransferCoordinator(ElectionState state, LeaderRole leaderRole, long delayNanos) {
@@ -153,7 +153,11 @@ private long drainEndNanos;
             belowQuorumSince = belowQuorumSince == null ? Long.valueOf(state.now()) : belowQuorumSince;
         } else {
             belowQuorumSince = null;
-            if (target == null && request == null && hasHighestId() && !state.isFull() && betterConnectedSince.isEmpty()) {
+            if (target == null
+                    && request == null
+                    && hasHighestId()
+                    && !state.isFull()
+                    && betterConnectedSince.isEmpty()) {
                 restartDelays();
                 return; // fast path, taken on every heartbeat
             }
@@ -203,10 +207,12 @@ private long drainEndNanos;
                 .map(PeerLiveness.Voter::node)
                 .collect(Collectors.toSet());
         track(readySince, ready);
-        track(handbackReadySince, live.stream()
-                .filter(voter -> ready.contains(voter.node()) && SuccessorPolicy.reachesAll(voter, live))
-                .map(PeerLiveness.Voter::node)
-                .collect(Collectors.toSet()));
+        track(
+                handbackReadySince,
+                live.stream()
+                        .filter(voter -> ready.contains(voter.node()) && SuccessorPolicy.reachesAll(voter, live))
+                        .map(PeerLiveness.Voter::node)
+                        .collect(Collectors.toSet()));
     }
 
     private void track(Map<NodeId, Long> since, Set<NodeId> current) {
@@ -237,9 +243,11 @@ private long drainEndNanos;
     private @Nullable NodeId betterConnectedTarget(List<PeerLiveness.Voter> live) {
         long delay = linkAttempts.delayNanos(LINK_TIMEOUTS * state.timeoutNanos, MAX_URGENT_DOUBLINGS, state.now());
         return live.stream()
-                .filter(voter -> readySince.containsKey(voter.node()) && !voter.heartbeat().reportsImpairedDisk())
+                .filter(voter -> readySince.containsKey(voter.node())
+                        && !voter.heartbeat().reportsImpairedDisk())
                 .filter(voter -> state.isPast(betterConnectedSince.getOrDefault(voter.node(), state.now()) + delay))
-                .max(Comparator.comparing((PeerLiveness.Voter voter) -> !voter.heartbeat().full())
+                .max(Comparator.comparing(
+                                (PeerLiveness.Voter voter) -> !voter.heartbeat().full())
                         .thenComparingLong(voter -> successors.strandedReachedBy(voter, live))
                         .thenComparing(PeerLiveness.Voter::node))
                 .map(PeerLiveness.Voter::node)
@@ -275,7 +283,10 @@ private long drainEndNanos;
                 .filter(node -> node.compareTo(state.self.node()) > 0)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
-        return isReadyFor(handbackReadySince, highest, delayNanos, MAX_DOUBLINGS) && !SuccessorPolicy.anyStandsAside(live) ? highest : null;
+        return isReadyFor(handbackReadySince, highest, delayNanos, MAX_DOUBLINGS)
+                        && !SuccessorPolicy.anyStandsAside(live)
+                ? highest
+                : null;
     }
 
     /**
@@ -314,7 +325,7 @@ private long drainEndNanos;
         sent = false;
         attempt++;
         startNanos = state.now();
-drainEndNanos = startNanos + MAX_DRAIN_TIMEOUTS * state.timeoutNanos;
+        drainEndNanos = startNanos + MAX_DRAIN_TIMEOUTS * state.timeoutNanos;
         startEpoch = state.ballot.epoch();
         restartDelays();
         state.emit(new ElectionEffect.StopAdmitting(next));
@@ -335,9 +346,9 @@ drainEndNanos = startNanos + MAX_DRAIN_TIMEOUTS * state.timeoutNanos;
     }
 
     private void check(List<PeerLiveness.Voter> live) {
-if (!sent && request == null && state.committedIndex() < state.last().index() && !state.isPast(drainEndNanos)) {
-startNanos = state.now(); // new writes would wait for the earlier ones anyway
-}
+        if (!sent && request == null && state.committedIndex() < state.last().index() && !state.isPast(drainEndNanos)) {
+            startNanos = state.now(); // new writes would wait for the earlier ones anyway
+        }
         if (state.isPast(deadlineNanos())) {
             resume(sent ? "did not respond in time" : "did not catch up in time");
         } else if (live.stream().noneMatch(voter -> voter.node().equals(target))) {

@@ -267,13 +267,15 @@ class LeaderRoleTest {
         assertThat(echoes(node.receive(echo(6, round, 6), member(1)))).hasSize(1);
         node.now += 1;
         node.handle(new ElectionEvent.Tick());
-assertThat(node.core.view().role()).isEqualTo(Role.LEADER);
+        assertThat(node.core.view().role()).isEqualTo(Role.LEADER);
 
-node.receive(CoreFixture.leaderlessHeartbeat(1, 6, LOG), member(1));
+        node.receive(CoreFixture.leaderlessHeartbeat(1, 6, LOG), member(1));
 
-assertThat(node.core.view().leader()).isNull(); }
+        assertThat(node.core.view().leader()).isNull();
+    }
 
-@Test void echoesExtendLeadershipUntilExactDeadline() {
+    @Test
+    void echoesExtendLeadershipUntilExactDeadline() {
         CoreFixture node = new CoreFixture().becomeLeader();
         long echoedAt = node.now + TIMEOUT - 1;
         while (node.core.nextTickNanos() <= echoedAt) {

@@ -53,16 +53,17 @@ class LogFetcherTest {
     }
 
     @Test
-void waitsForAResponseThatIsStillArriving() {
-for (int i = 0; i < 40; i++) {
-node.now += HEARTBEAT;
-assertThat(only(node.handle(new ElectionEvent.Contact(member(1))), Fetch.class)).isEmpty();
-}
+    void waitsForAResponseThatIsStillArriving() {
+        for (int i = 0; i < 40; i++) {
+            node.now += HEARTBEAT;
+            assertThat(only(node.handle(new ElectionEvent.Contact(member(1))), Fetch.class))
+                    .isEmpty();
+        }
 
-assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isTrue();
-}
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isTrue();
+    }
 
-@Test
+    @Test
     void persistsSendersEpochBeforeAppending() {
         LogEntries response = entries(number, 7, new LogPosition(6, 11));
 

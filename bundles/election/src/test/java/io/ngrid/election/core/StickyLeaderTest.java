@@ -47,7 +47,8 @@ class StickyLeaderTest {
         assertThat(cluster.settledLeader()).isEqualTo(4);
         assertThat(cluster.highestEpoch()).isEqualTo(3);
         assertThat(cluster.node(5).view().reason())
-                .isEqualTo("node-1 follows the leader node-4, which is unreachable from node-5; check the link between node-5 and node-4");
+                .isEqualTo(
+                        "node-1 follows the leader node-4, which is unreachable from node-5; check the link between node-5 and node-4");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.ngrid.replication.core;
 
-import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.replication.ReplicationOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +33,9 @@ final class LagThrottle {
     private long elapsedNanos;
 
     /** The additional time for a request that is too large to show progress within the timeout [E8]. */
-private long transferNanos;
+    private long transferNanos;
 
-private boolean diskDegraded;
+    private boolean diskDegraded;
 
     LagThrottle(Member member, long bound, long timeoutNanos) {
         this.member = member;
@@ -49,9 +49,11 @@ private boolean diskDegraded;
     }
 
     /** Records the size of the oldest unacknowledged request, or 0. */
-void setAwaitedBytes(long bytes) { transferNanos = Math.max(0, ReplicationOptions.slowTransferNanos(bytes) - timeoutNanos / 2); }
+    void setAwaitedBytes(long bytes) {
+        transferNanos = Math.max(0, ReplicationOptions.slowTransferNanos(bytes) - timeoutNanos / 2);
+    }
 
-/** Updates the state with the follower's current lag. */
+    /** Updates the state with the follower's current lag. */
     void observe(long bytes, long nowNanos) {
         if (bytes < bound) {
             elapsedNanos = 0;

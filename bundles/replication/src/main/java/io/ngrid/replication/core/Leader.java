@@ -1,6 +1,5 @@
 package io.ngrid.replication.core;
 
-import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -12,6 +11,7 @@ import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.replication.ReplicationEffect;
 import io.ngrid.spi.replication.ReplicationEvent.Lead;
 import io.ngrid.spi.replication.ReplicationEvent.Proposal;
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.replication.ReplicationView;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,7 +54,7 @@ final class Leader {
     private boolean emptyEntryPending;
 
     /** When the current configuration has had enough time to commit. Only relevant while it is joint. */
-private long jointDueNanos;
+    private long jointDueNanos;
 
     Leader(LocalLog local, Lead lead, Collection<Member> connected, Effects out, long nowNanos) {
         this.local = local;
@@ -321,7 +321,7 @@ private long jointDueNanos;
     /** Updates the followers after a configuration change, keeping the progress of those that remain. */
     private void updateFollowers(Collection<Member> connected, long next, long nowNanos) {
         long transferNanos = ReplicationOptions.slowTransferNanos(log.bytesAfter(local.commitment.index())); // [E8]
-jointDueNanos = nowNanos + Math.max(local.options.lagTimeoutNanos(), transferNanos);
+        jointDueNanos = nowNanos + Math.max(local.options.lagTimeoutNanos(), transferNanos);
         Configuration configuration = local.configuration();
         followers
                 .values()

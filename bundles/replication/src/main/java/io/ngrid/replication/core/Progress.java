@@ -1,6 +1,5 @@
 package io.ngrid.replication.core;
 
-import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.AdaptiveWindow;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -8,6 +7,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.replication.ReplicationEffect;
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.replication.ReplicationView;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,7 +40,7 @@ final class Progress {
     private final LagThrottle lag;
     private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
     private final AdaptiveWindow window;
-private Mode mode = Mode.PROBE;
+    private Mode mode = Mode.PROBE;
     private boolean connected;
     private boolean probeInFlight;
     private boolean windowFull;
@@ -71,8 +71,9 @@ private Mode mode = Mode.PROBE;
         this.log = local.tail;
         this.epoch = epoch;
         this.next = next;
-long maxBytes = local.options.maxInFlightBytes();
-this.window = AdaptiveWindow.ofConnection(Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, maxBytes), maxBytes, local.options.retryNanos());
+        long maxBytes = local.options.maxInFlightBytes();
+        this.window = AdaptiveWindow.ofConnection(
+                Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, maxBytes), maxBytes, local.options.retryNanos());
         this.lag = new LagThrottle(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
     }
 
@@ -152,8 +153,8 @@ this.window = AdaptiveWindow.ofConnection(Math.min(ReplicationOptions.MIN_IN_FLI
         }
         while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match) {
             InFlightRequest acked = inFlight.removeFirst();
-inFlightBytes -= acked.bytes;
-window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
+            inFlightBytes -= acked.bytes;
+            window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
             windowFull = false;
         }
         next = Math.max(next, match + 1);
@@ -237,7 +238,7 @@ window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
      * log. An abandoned follower stays abandoned when the log is compacted past it.
      */
     void observe(long nowNanos) {
-lag.setAwaitedBytes(inFlight.isEmpty() ? 0 : inFlight.getFirst().bytes);
+        lag.setAwaitedBytes(inFlight.isEmpty() ? 0 : inFlight.getFirst().bytes);
         if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
         } else if (!lag.isAbandoned() || Math.max(match, pinned) >= log.firstIndex() - 1) {
@@ -291,13 +292,14 @@ lag.setAwaitedBytes(inFlight.isEmpty() ? 0 : inFlight.getFirst().bytes);
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        long room = window.limit() - inFlightBytes; if (room <= 0) {
+        long room = window.limit() - inFlightBytes;
+        if (room <= 0) {
             windowFull = true;
             return;
         }
         // With several requests in a window, the link stays busy while the follower flushes one of them.
-long batchBytes = Math.max(window.limit(), ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
-List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
+        long batchBytes = Math.max(window.limit(), ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
+        List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
         long bytes = 0;
         for (LogEntry entry : entries) {
             bytes += entry.size();

@@ -35,12 +35,12 @@ public sealed interface ElectionEvent {
      */
     record Received(Member from, Message message) implements ElectionEvent {}
 
-/**
- * Data is arriving from a member, and its heartbeats may be queued behind it [E8].
- *
- * @param from the sender
- */
-record Contact(Member from) implements ElectionEvent {}
+    /**
+     * Data is arriving from a member, and its heartbeats may be queued behind it [E8].
+     *
+     * @param from the sender
+     */
+    record Contact(Member from) implements ElectionEvent {}
 
     /**
      * A REPLICATION_REQUEST was received and is about to be passed to the replication core. Its sender leads that
@@ -123,15 +123,17 @@ record Contact(Member from) implements ElectionEvent {}
      * @param hangs whether the disk may never respond, so that this node's vote cannot be relied on
      * @param saturated whether the disk is only slow, and no follower's is faster, so that a transfer would not help
      */
-record DiskChanged(boolean full, boolean hangs, boolean saturated) implements ElectionEvent {
-/**
- * Creates the event for a disk that is not merely saturated.
- *
- * @param full see above
- * @param hangs see above
- */
-public DiskChanged(boolean full, boolean hangs) { this(full, hangs, false); }
-}
+    record DiskChanged(boolean full, boolean hangs, boolean saturated) implements ElectionEvent {
+        /**
+         * Creates the event for a disk that is not merely saturated.
+         *
+         * @param full see above
+         * @param hangs see above
+         */
+        public DiskChanged(boolean full, boolean hangs) {
+            this(full, hangs, false);
+        }
+    }
 
     /**
      * The node's storage has failed [D1]: never vote, campaign or lead again.

@@ -6,16 +6,18 @@ package io.ngrid.spi.message;
  * @param body the response
  */
 public record ClientResponse(byte[] body) implements Message {
-/** A send buffer accepts a large response only while it holds less than this of others, because they delay all later messages [R8]. */
-public static final int MAX_BUFFERED_BYTES = 256 << 10;
+    /** A send buffer accepts a large response only while it holds less than this of others, because they delay all later messages [R8]. */
+    public static final int MAX_BUFFERED_BYTES = 256 << 10;
 
-private static final int LARGE_BYTES = 4 << 10;
+    private static final int LARGE_BYTES = 4 << 10;
 
-/**
- * Whether a message is a large response.
- *
- * @param message any message
- * @return whether {@link #MAX_BUFFERED_BYTES} applies
- */
-public static boolean isLarge(Message message) { return message instanceof ClientResponse response && response.body.length >= LARGE_BYTES; }
+    /**
+     * Whether a message is a large response.
+     *
+     * @param message any message
+     * @return whether {@link #MAX_BUFFERED_BYTES} applies
+     */
+    public static boolean isLarge(Message message) {
+        return message instanceof ClientResponse response && response.body.length >= LARGE_BYTES;
+    }
 }

@@ -40,15 +40,17 @@ public record ReplicationOptions(
     /** Default of {@code maxInFlightBytes}: 8 MiB. */
     public static final long DEFAULT_MAX_IN_FLIGHT_BYTES = 8 << 20;
 
-/** The size to which a window can shrink on a slow link: 64 KiB [R8]. */
-public static final long MIN_IN_FLIGHT_BYTES = 64 << 10;
+    /** The size to which a window can shrink on a slow link: 64 KiB [R8]. */
+    public static final long MIN_IN_FLIGHT_BYTES = 64 << 10;
 
-/**
- * The time that a progress timeout allows for data in transit [E8]. The rate is 1 Mbit/s, which is less than what each of six followers gets
- * from a port of 10 Mbit/s.
- *
- * @param bytes the size of the data
- * @return the time in nanoseconds
- */
-public static long slowTransferNanos(long bytes) { return bytes * 8_000; }
+    /**
+     * The time that a progress timeout allows for data in transit [E8]. The rate is 1 Mbit/s, which is less than what each of six followers gets
+     * from a port of 10 Mbit/s.
+     *
+     * @param bytes the size of the data
+     * @return the time in nanoseconds
+     */
+    public static long slowTransferNanos(long bytes) {
+        return bytes * 8_000;
+    }
 }

@@ -39,7 +39,8 @@ public record NodeReport(
         List<OverdueSingleton> overdueSingletons,
         List<SetupProblem> problems,
         String policies,
-        long upgradeMillis, Impairments impairments) {
+        long upgradeMillis,
+        Impairments impairments) {
     /** The voters support no higher feature level, or the node does not report it. */
     public static final long NO_UPGRADE = -1;
 
@@ -63,7 +64,8 @@ public record NodeReport(
             List<ConsumerReport> consumers,
             List<OverdueSingleton> overdueSingletons,
             List<SetupProblem> problems,
-            String policies, long upgradeMillis) {
+            String policies,
+            long upgradeMillis) {
         this(
                 node,
                 ageMillis,
@@ -81,7 +83,8 @@ public record NodeReport(
                 overdueSingletons,
                 problems,
                 policies,
-                upgradeMillis, Impairments.NONE);
+                upgradeMillis,
+                Impairments.NONE);
     }
 
     /** Creates a report without a time to the upgrade. */
@@ -244,6 +247,7 @@ public record NodeReport(
                 overdueSingletons,
                 problems,
                 policies,
-                upgradeMillis, impairments);
+                upgradeMillis,
+                impairments);
     }
 }

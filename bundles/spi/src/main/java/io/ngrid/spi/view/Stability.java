@@ -10,7 +10,8 @@ import java.util.Map;
  * @param replaying whether its state may be older than one that it has shown before, as after a restart from a checkpoint
  * @param impairments the current effects of broken or slow links
  */
-public record Stability(long unplannedElections, Map<String, Long> stalledMillis, boolean replaying, Impairments impairments) {
+public record Stability(
+        long unplannedElections, Map<String, Long> stalledMillis, boolean replaying, Impairments impairments) {
     /** No disruptions. */
     public static final Stability UNDISTURBED = new Stability(0, Map.of(), false);
 

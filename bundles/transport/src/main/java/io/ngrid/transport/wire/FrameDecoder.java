@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class FrameDecoder extends ByteToMessageDecoder {
     private int maxMessageBytes;
     private boolean broken;
-private boolean partialMessage;
+    private boolean partialMessage;
     private long lastReadNanos = System.nanoTime();
 
     /** Accepts message frames from now on, up to the given body size. Before this call they are rejected. */
@@ -29,12 +29,12 @@ private boolean partialMessage;
         return lastReadNanos;
     }
 
-/** Whether a part of a message has arrived since the last call, and the message is still incomplete. Management frames do not count [E8]. */
-public boolean pollPartialMessage() {
-boolean partial = partialMessage;
-partialMessage = false;
-return partial;
-}
+    /** Whether a part of a message has arrived since the last call, and the message is still incomplete. Management frames do not count [E8]. */
+    public boolean pollPartialMessage() {
+        boolean partial = partialMessage;
+        partialMessage = false;
+        return partial;
+    }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
@@ -77,7 +77,7 @@ return partial;
         }
         int bytes = Frames.HEADER_BYTES + (int) length;
         partialMessage = in.readableBytes() < bytes && !type.isControl() && type != FrameType.MANAGEMENT;
-if (in.readableBytes() < bytes) {
+        if (in.readableBytes() < bytes) {
             return null;
         }
         int crc = Frames.crc(in, start + Frames.HEADER_BYTES, (int) length);

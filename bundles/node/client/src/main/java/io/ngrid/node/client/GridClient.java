@@ -59,9 +59,11 @@ public interface GridClient {
     default void flush() {}
 
     /** The bytes of pending calls from which the current thread would be blocked, or {@link Long#MAX_VALUE} [R8]. */
-default long backlogLimit() { return Long.MAX_VALUE; }
+    default long backlogLimit() {
+        return Long.MAX_VALUE;
+    }
 
-/** Whether a few small calls would be admitted without waiting [R7]. */
+    /** Whether a few small calls would be admitted without waiting [R7]. */
     default boolean hasCapacity() {
         return false;
     }

@@ -1,7 +1,5 @@
 package io.ngrid.node.client;
 
-import java.util.concurrent.TimeUnit;
-import io.ngrid.node.rpc.Request;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Names;
@@ -14,6 +12,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.settings.Setting;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -105,21 +105,25 @@ final class LazyCreation {
     }
 
     /**
- * Blocks a caller as the node's admission would, because the queued operations later bypass it [R8]. An interrupt ends the wait.
- *
- * @return whether the creation has succeeded meanwhile
- */
-private synchronized boolean awaitIfBacklogged() {
-long deadline = System.nanoTime() + timeoutNanos;
-try {
-while (proposed && queuedBytes + queued.size() * Request.OVERHEAD_BYTES >= client.backlogLimit() && deadline - System.nanoTime() > 0) {
-TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-}
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-return created;
-}
+     * Blocks a caller as the node's admission would, because the queued operations later bypass it [R8]. An interrupt ends the wait.
+     *
+     * @return whether the creation has succeeded meanwhile
+     */
+    private synchronized boolean awaitIfBacklogged() {
+        long deadline = System.nanoTime() + timeoutNanos;
+        try {
+            while (proposed
+                    && queuedBytes + queued.size() * Request.OVERHEAD_BYTES >= client.backlogLimit()
+                    && deadline - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return created;
+    }
 
-/** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
+    /** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
     private synchronized void revalidate() {
         checkedIndex = client.changedIndex();
         created = classes.isRecordedLocally();
@@ -342,7 +346,7 @@ return created;
                 if (next == null) {
                     proposed = false;
                     created = true; // only now may new operations bypass the queue
-notifyAll();
+                    notifyAll();
                     return;
                 }
                 queuedBytes -= next.bytes();
@@ -370,7 +374,7 @@ notifyAll();
             queued.clear();
             queuedBytes = 0;
             proposed = false;
-notifyAll();
+            notifyAll();
         }
         OutOfMemory.retry(failAll);
     }

@@ -1,6 +1,5 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.FullPolicy;
@@ -12,6 +11,7 @@ import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.client.session.PendingCall;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
@@ -68,7 +68,13 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-loop"));
     private final ScheduledExecutorService callback =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-callback"));
-    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), Long.MAX_VALUE, 0), this, now());
+    private final ClientProxy proxy = new ClientProxy(
+            new UUID(1, 1),
+            1,
+            SizeLimits.DEFAULT,
+            new FlowLimits(SizeLimits.DEFAULT.windowBytes(), Long.MAX_VALUE, 0),
+            this,
+            now());
     private final Deque<Request> requests = new ArrayDeque<>();
     private final Map<List<Long>, byte[]> bodies = new HashMap<>();
     private final Map<String, Integer> interest = new LinkedHashMap<>();

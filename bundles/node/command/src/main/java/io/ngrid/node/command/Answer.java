@@ -7,12 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The response to a {@link Query}. */
 public sealed interface Answer {
-/** The size of the map keys and values that it contains. */
-default long valueBytes() {
-if (this instanceof Page page) { return Action.totalBytes(page.keys()) + Action.totalBytes(page.values()); }
-byte[] value = this instanceof Value found ? found.value() : null;
-return value == null ? 0 : value.length;
-}
+    /** The size of the map keys and values that it contains. */
+    default long valueBytes() {
+        if (this instanceof Page page) {
+            return Action.totalBytes(page.keys()) + Action.totalBytes(page.values());
+        }
+        byte[] value = this instanceof Value found ? found.value() : null;
+        return value == null ? 0 : value.length;
+    }
 
     record Count(long value) implements Answer {}
 

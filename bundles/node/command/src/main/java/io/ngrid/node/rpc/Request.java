@@ -1,10 +1,10 @@
 package io.ngrid.node.rpc;
 
-import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -45,9 +45,9 @@ public sealed interface Request {
     record Write(UUID session, long sequence, long floor, List<Long> closed, boolean resent, long wake, Action action)
             implements Request {
         /** An invalid action, to which no limit applies. It returns the stored result of its sequence, or else uses up that sequence [Q16]. */
-public static final Action PROBE = new QueueAction.Poll("", 0);
+        public static final Action PROBE = new QueueAction.Poll("", 0);
 
-/** The size with which an action counts in a window or a batch. Unlike {@link #bytes}, it is never less than its encoding. */
+        /** The size with which an action counts in a window or a batch. Unlike {@link #bytes}, it is never less than its encoding. */
         public static long sizeOf(Action action) {
             return Math.max(OVERHEAD_BYTES + action.bytes(), action.encodedBytes());
         }

@@ -29,12 +29,16 @@ public record SizeLimits(int frameBytes) {
     }
 
     /** The automatic renewals that a proxy may send while its window is full. The last of them may exceed it. */
-public int renewalBytes() { return frameBytes / 256; }
+    public int renewalBytes() {
+        return frameBytes / 256;
+    }
 
-/** The elements in one part of a poll's or a receive's response. The last element may exceed it. */
-public int partBytes() { return frameBytes / 64; }
+    /** The elements in one part of a poll's or a receive's response. The last element may exceed it. */
+    public int partBytes() {
+        return frameBytes / 64;
+    }
 
-/** The writes that share a log entry. */
+    /** The writes that share a log entry. */
     public int batchBytes() {
         return frameBytes / 64;
     }
@@ -65,7 +69,8 @@ public int partBytes() { return frameBytes / 64; }
     }
 
     /** The large answers that wait for the send buffer of one node. The last of them may exceed it. */
-    public long unsentAnswerBytes() { return frameBytes / 16;
+    public long unsentAnswerBytes() {
+        return frameBytes / 16;
     }
 
     /** The size from which a result or an answer is large. A full window of smaller ones fits into one response. */

@@ -1,12 +1,10 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.node.settings.Backpressure;
-import io.ngrid.node.settings.NodeSettings;
-import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.membership.LeadershipTransferTracker;
@@ -18,6 +16,8 @@ import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.node.settings.Backpressure;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationRequest;
@@ -108,7 +108,10 @@ final class NodeContext implements ProxyLink.Host {
         identity.opened(storage.identity());
         link = new ProxyLink(
                 this,
-                dependencies.limits(), FlowLimits.of(config, dependencies.limits(), NodeSettings.BACKPRESSURE.in(config) != Backpressure.FIXED), connections,
+                dependencies.limits(),
+                FlowLimits.of(
+                        config, dependencies.limits(), NodeSettings.BACKPRESSURE.in(config) != Backpressure.FIXED),
+                connections,
                 callback,
                 storage.identity().start());
     }
@@ -234,12 +237,12 @@ final class NodeContext implements ProxyLink.Host {
     }
 
     /** See {@link ClientProxy#backlogLimit}. Any thread. */
-long backlogLimit() {
-ProxyLink opened = link;
-return opened == null ? Long.MAX_VALUE : opened.proxy().backlogLimit();
-}
+    long backlogLimit() {
+        ProxyLink opened = link;
+        return opened == null ? Long.MAX_VALUE : opened.proxy().backlogLimit();
+    }
 
-/** The proxy for local calls. */
+    /** The proxy for local calls. */
     ClientProxy proxy() {
         return link().proxy();
     }

@@ -315,10 +315,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     }
 
     @Override
-    public long backlogLimit() { return node.backlogLimit(); }
+    public long backlogLimit() {
+        return node.backlogLimit();
+    }
 
-@Override
-public String olderNodes() {
+    @Override
+    public String olderNodes() {
         return node.upgrades.olderNodes();
     }
 

@@ -1,7 +1,5 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.spi.message.SnapshotAck;
-import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.spi.ClusterId;
@@ -15,6 +13,8 @@ import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.spi.message.SnapshotAck;
+import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
@@ -31,7 +31,7 @@ final class PeerDispatcher implements TransportListener {
     private final NodeContext node;
     private final GroupSupervisor supervisor;
     private final PeerPayloadDecoder decoder;
-private final long contactIntervalNanos;
+    private final long contactIntervalNanos;
 
     /** Set once the transport may have lost an event. Later messages must not be handled without it. */
     private volatile @Nullable Error outOfMemory;
@@ -41,7 +41,7 @@ private final long contactIntervalNanos;
     PeerDispatcher(NodeContext node, GroupSupervisor supervisor) {
         this.node = node;
         this.supervisor = supervisor;
-this.contactIntervalNanos = node.config.heartbeat().toNanos() * 5 / 4;
+        this.contactIntervalNanos = node.config.heartbeat().toNanos() * 5 / 4;
         this.decoder = new PeerPayloadDecoder(node.config.nodeId());
     }
 
@@ -61,10 +61,12 @@ this.contactIntervalNanos = node.config.heartbeat().toNanos() * 5 / 4;
     }
 
     @Override
-    public void receiving(Member from) { dispatch(() -> onContact(from, node.now())); }
+    public void receiving(Member from) {
+        dispatch(() -> onContact(from, node.now()));
+    }
 
-@Override
-public void resolved(PeerAddress address, Member member) {
+    @Override
+    public void resolved(PeerAddress address, Member member) {
         dispatch(() -> {
             node.configuredPeers.resolved(address, member);
             supervisor.formation.handle(new FormationEvent.Resolved(address, member));
@@ -154,8 +156,9 @@ public void resolved(PeerAddress address, Member member) {
             node.meters.acknowledged(from.node(), ack, now);
         }
         if (!(message instanceof SnapshotChunk || message instanceof SnapshotAck)) { // they have their own connection
-onContact(from, now); }
-ProxyLink link = node.link();
+            onContact(from, now);
+        }
+        ProxyLink link = node.link();
         if (message instanceof FormationNotice notice) {
             onFormationNotice(from, notice, now);
         } else if (supervisor.lifecycle.isDegraded() && !isResponse) { // neither votes nor acknowledges [D1]
@@ -175,11 +178,13 @@ ProxyLink link = node.link();
     }
 
     /** [E8] Other data takes the place of heartbeats only while those are overdue, so that it normally costs no event. */
-private void onContact(Member from, long now) {
-if (node.peers.refresh(from, contactIntervalNanos, now) && node.group() != null) { node.group().contact(from, now); }
-}
+    private void onContact(Member from, long now) {
+        if (node.peers.refresh(from, contactIntervalNanos, now) && node.group() != null) {
+            node.group().contact(from, now);
+        }
+    }
 
-private void onFormationNotice(Member from, FormationNotice notice, long now) {
+    private void onFormationNotice(Member from, FormationNotice notice, long now) {
         LogEntry entry = notice.entry();
         if (supervisor.refillPolicy.tryStart(notice, node.self().storage())) {
             supervisor.refill(from);

@@ -1,8 +1,8 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
@@ -54,9 +54,9 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     }
 
     /** The unsent responses for one node. Those without elements or values overtake the others, so that renewals are answered [R8]. */
-private record Responses(Outbox results, Outbox data) {}
+    private record Responses(Outbox results, Outbox data) {}
 
-private final Host node;
+    private final Host node;
     private final SizeLimits limits;
     private final Connections connections;
     private final CompletionQueue completions;
@@ -211,10 +211,12 @@ private final Host node;
         } else if (isReachable(to)) {
             boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
             Responses unsent = responses.computeIfAbsent(to, member -> new Responses(outbox(member), outbox(member)));
-boolean hasData = hasData(response);
-if (!hasData) { unsent.data.flush(); // it overtakes only those that wait for the send buffer
-}
-(hasData ? unsent.data : unsent.results).send(() -> ResponseEncoder.encode(response, limits), batchable, accepted);
+            boolean hasData = hasData(response);
+            if (!hasData) {
+                unsent.data.flush(); // it overtakes only those that wait for the send buffer
+            }
+            (hasData ? unsent.data : unsent.results)
+                    .send(() -> ResponseEncoder.encode(response, limits), batchable, accepted);
         } else {
             accepted.run(); // the proxy will retry, here or at another leader
         }
@@ -226,13 +228,17 @@ if (!hasData) { unsent.data.flush(); // it overtakes only those that wait for th
     }
 
     private static boolean hasData(Response response) {
-return response instanceof Response.Answered || response instanceof Response.Part
-|| (response instanceof Response.Executed executed && !executed.bodies().isEmpty());
-}
+        return response instanceof Response.Answered
+                || response instanceof Response.Part
+                || (response instanceof Response.Executed executed
+                        && !executed.bodies().isEmpty());
+    }
 
-private Outbox outbox(Member to) { return new Outbox(limits, body -> sendTo(to, body)); }
+    private Outbox outbox(Member to) {
+        return new Outbox(limits, body -> sendTo(to, body));
+    }
 
-private boolean sendTo(Member to, byte[] body) {
+    private boolean sendTo(Member to, byte[] body) {
         // After a disconnect the response is dropped: the proxy will retry, here or at another leader.
         return !connections.isConnected(to) || node.send(to.node(), new ClientResponse(body));
     }
@@ -261,8 +267,8 @@ private boolean sendTo(Member to, byte[] body) {
     /** Iterates over a copy, because a response's callback may add an outbox. */
     private void forEachResponseOutbox(Consumer<Outbox> action) {
         for (Responses unsent : responses.values().toArray(new Responses[responses.size()])) {
-action.accept(unsent.results);
-action.accept(unsent.data);
+            action.accept(unsent.results);
+            action.accept(unsent.data);
         }
     }
 
@@ -272,7 +278,8 @@ action.accept(unsent.data);
 
     /** Whether any message is waiting for buffer space. */
     boolean isBackpressured() {
-        for (Responses unsent : responses.values()) { if (!unsent.results.isEmpty() || !unsent.data.isEmpty()) {
+        for (Responses unsent : responses.values()) {
+            if (!unsent.results.isEmpty() || !unsent.data.isEmpty()) {
                 return true;
             }
         }

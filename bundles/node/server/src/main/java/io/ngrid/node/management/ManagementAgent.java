@@ -298,7 +298,8 @@ public final class ManagementAgent implements AutoCloseable {
                         .flatMap(each -> each)
                         .toList(),
                 policies.get(),
-                engine.upgradeMillis(), status.activity().stability().impairments());
+                engine.upgradeMillis(),
+                status.activity().stability().impairments());
         reports.put(status.node(), new Received(report, now));
         Set<NodeId> known =
                 status.peers().stream().map(NodeStatus.PeerView::node).collect(Collectors.toSet());
@@ -338,7 +339,8 @@ public final class ManagementAgent implements AutoCloseable {
                 report.overdueSingletons(),
                 List.of(),
                 "",
-                report.upgradeMillis(), report.impairments());
+                report.upgradeMillis(),
+                report.impairments());
     }
 
     private void received(NodeId from, Notice notice) {

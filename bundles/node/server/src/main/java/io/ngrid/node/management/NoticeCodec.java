@@ -192,7 +192,8 @@ final class NoticeCodec {
     }
 
     private static void write(ByteWriter out, Impairments impairments) {
-        for (List<String> nodes : List.of(impairments.brokenLinks(), impairments.throttlingVoters(), impairments.votersBehind())) {
+        for (List<String> nodes :
+                List.of(impairments.brokenLinks(), impairments.throttlingVoters(), impairments.votersBehind())) {
             out.varint(nodes.size());
             nodes.forEach(out::string);
         }
@@ -245,7 +246,8 @@ final class NoticeCodec {
                         overdue,
                         details ? problems(in) : List.of(),
                         in.remaining() == 0 ? "" : in.string(),
-                        in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint(), in.remaining() == 0 ? Impairments.NONE : impairments(in)),
+                        in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint(),
+                        in.remaining() == 0 ? Impairments.NONE : impairments(in)),
                 digest);
     }
 

@@ -216,8 +216,8 @@ public final class NodeSettings {
                             .within("64K to 1T, or `unlimited`")
                             .described("Follower lag, in log bytes, at which writes are throttled. Stalled or"
                                     + " disconnected followers are ignored. With `unlimited`, which equals `1T`, writes"
- + " [do not wait for a slow voter](../operate/two-servers.md#a-slow-link) that the quorum"
- + " does not need. Use the same value on all nodes."),
+                                    + " [do not wait for a slow voter](../operate/two-servers.md#a-slow-link) that the quorum"
+                                    + " does not need. Use the same value on all nodes."),
                     ConfigKey.of("snapshot.rate", RATE, Builder::snapshotRate)
                             .byDefault(DEFAULTS.snapshotRate())
                             .within("at least 64K, or `unlimited`")

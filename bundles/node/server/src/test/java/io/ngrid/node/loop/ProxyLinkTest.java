@@ -2,8 +2,8 @@ package io.ngrid.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.api.NodeId;
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
@@ -37,7 +37,13 @@ class ProxyLinkTest {
 
     private final FakeTransport transport = new FakeTransport();
     private final FakeNode node = new FakeNode();
-    private final ProxyLink link = new ProxyLink(node, SizeLimits.DEFAULT, new FlowLimits(SizeLimits.DEFAULT.windowBytes(), Long.MAX_VALUE, 0), node.connections, new StoppedLane(), 1);
+    private final ProxyLink link = new ProxyLink(
+            node,
+            SizeLimits.DEFAULT,
+            new FlowLimits(SizeLimits.DEFAULT.windowBytes(), Long.MAX_VALUE, 0),
+            node.connections,
+            new StoppedLane(),
+            1);
     private final List<Integer> accepted = new ArrayList<>();
 
     ProxyLinkTest() {

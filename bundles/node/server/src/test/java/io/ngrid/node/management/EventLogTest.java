@@ -101,7 +101,27 @@ class EventLogTest {
     void impairmentsAreAppendedToAReport() {
         Latency none = Latency.NONE;
         Impairments impairments = new Impairments(List.of("a", "b"), List.of("c"), List.of("d"), 5_000);
-        Notice with = new Notice.Report(new NodeReport("n", 0, NodeState.LEADER, "", none, none, none, Map.of(), 0, 0, 0, 0, List.of(), List.of(), List.of(), "", NodeReport.NO_UPGRADE, impairments), 1);
+        Notice with = new Notice.Report(
+                new NodeReport(
+                        "n",
+                        0,
+                        NodeState.LEADER,
+                        "",
+                        none,
+                        none,
+                        none,
+                        Map.of(),
+                        0,
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        NodeReport.NO_UPGRADE,
+                        impairments),
+                1);
 
         assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
         assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);

@@ -45,8 +45,12 @@ class NodeConfigParserTest {
     void unlimitedLagKeepsTheLimitOnUnflushedEntries() {
         NGridConfig.Builder config = NGridConfig.builder();
 
-        assertThat(NodeSettings.maxUnflushedBytes(config.replicationLagMax(1 << 30).build())).isEqualTo(1 << 30);
-        assertThat(NodeSettings.maxUnflushedBytes(config.replicationLagMax(NodeSettings.UNLIMITED_LAG).build())).isEqualTo(64 << 20);
+        assertThat(NodeSettings.maxUnflushedBytes(
+                        config.replicationLagMax(1 << 30).build()))
+                .isEqualTo(1 << 30);
+        assertThat(NodeSettings.maxUnflushedBytes(
+                        config.replicationLagMax(NodeSettings.UNLIMITED_LAG).build()))
+                .isEqualTo(64 << 20);
     }
 
     @Test

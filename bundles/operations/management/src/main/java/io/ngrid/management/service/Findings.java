@@ -131,12 +131,12 @@ final class Findings {
                         "This node has not joined a cluster yet" + reason,
                         "Start every node named in peers, and check that they can reach each other."));
             case ELECTING ->
-                found.add(
-                        cluster(
-                                Severity.CRITICAL,
-                                "no-leader",
-                                (brokenLinks(status).isEmpty() ? "There is" : "This node has") + " no leader, so calls wait and then fail" + reason,
-                                noLeaderAdvice(status)));
+                found.add(cluster(
+                        Severity.CRITICAL,
+                        "no-leader",
+                        (brokenLinks(status).isEmpty() ? "There is" : "This node has")
+                                + " no leader, so calls wait and then fail" + reason,
+                        noLeaderAdvice(status)));
             case LEADER, FOLLOWER -> {
                 if (!quorums.writesAllowed()) {
                     found.add(cluster(
@@ -163,7 +163,8 @@ final class Findings {
 
     private static String noLeaderAdvice(NodeStatus status) {
         if (!brokenLinks(status).isEmpty()) {
-            return "Repair the network between " + status.node() + " and " + String.join(", ", brokenLinks(status)) + ".";
+            return "Repair the network between " + status.node() + " and " + String.join(", ", brokenLinks(status))
+                    + ".";
         }
         return status.quorums().isEnough()
                 ? "An election normally takes seconds. If this persists, check the network and the logs of all nodes."

@@ -44,7 +44,8 @@ final class ImpairmentFindings {
             }
             // Without a leader, all calls wait, and other findings name the cause.
             if (report.state() == NodeState.LEADER || report.state() == NodeState.FOLLOWER) {
-                endangeredLeases(report.node(), impairments.renewalDelayMillis()).ifPresent(found::add);
+                endangeredLeases(report.node(), impairments.renewalDelayMillis())
+                        .ifPresent(found::add);
             }
         }
         return found;
@@ -90,8 +91,9 @@ final class ImpairmentFindings {
         return Optional.of(warning(
                 "leases-endangered",
                 node,
-                node + " needs up to " + Units.rounded(delayMillis) + " to renew a lease, which can end leases of up to "
-                        + Units.rounded(5 * delayMillis / 3) + ", and endangers these: " + String.join(", ", endangered) + ".",
+                node + " needs up to " + Units.rounded(delayMillis)
+                        + " to renew a lease, which can end leases of up to " + Units.rounded(5 * delayMillis / 3)
+                        + ", and endangers these: " + String.join(", ", endangered) + ".",
                 "A lease holds only while this delay is below three fifths of it. Write fewer or smaller elements, or use a"
                         + " faster network or disk. You can lengthen the leases of locks, singletons, held entries and workers,"
                         + " but not those of AMQP clients and temporary queues."));

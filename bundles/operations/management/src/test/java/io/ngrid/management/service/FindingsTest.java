@@ -423,7 +423,9 @@ class FindingsTest {
         reportImpairments("node-2", new Impairments(List.of("node-10"), List.of(), List.of(), 0));
         reportImpairments("node-10", new Impairments(List.of("node-2"), List.of(), List.of(), 0));
 
-        assertThat(findings()).extracting(Finding::summary).containsExactly("The link between node-2 and node-10 is broken, although both nodes are running.");
+        assertThat(findings())
+                .extracting(Finding::summary)
+                .containsExactly("The link between node-2 and node-10 is broken, although both nodes are running.");
     }
 
     @Test
@@ -431,7 +433,9 @@ class FindingsTest {
         state = NodeState.ELECTING;
         stability = new Stability(0, Map.of(), false, new Impairments(List.of("node-10"), List.of(), List.of(), 0));
 
-        assertThat(findings()).extracting(Finding::code, Finding::advice).containsExactly(tuple("no-leader", "Repair the network between node-1 and node-10."));
+        assertThat(findings())
+                .extracting(Finding::code, Finding::advice)
+                .containsExactly(tuple("no-leader", "Repair the network between node-1 and node-10."));
     }
 
     @Test
@@ -440,13 +444,36 @@ class FindingsTest {
         assertThat(findings()).isEmpty();
 
         reportImpairments("node-2", new Impairments(List.of(), List.of(), List.of(), 3_000));
-        assertThat(findings()).extracting(Finding::summary).containsExactly("node-2 needs up to 3 seconds to renew a lease, which can end leases of up to 5 seconds,"
-            + " and endangers these: AMQP client IDs (8 s), AMQP deliveries (10 s).");
+        assertThat(findings())
+                .extracting(Finding::summary)
+                .containsExactly(
+                        "node-2 needs up to 3 seconds to renew a lease, which can end leases of up to 5 seconds,"
+                                + " and endangers these: AMQP client IDs (8 s), AMQP deliveries (10 s).");
     }
 
     private void reportImpairments(String node, Impairments impairments) {
         Latency none = Latency.NONE;
-        reports.put(node, new NodeReport(node, 0, NodeState.FOLLOWER, "", none, none, none, Map.of(), 0, -1, -1, 0, List.of(), List.of(), List.of(), "", NodeReport.NO_UPGRADE, impairments));
+        reports.put(
+                node,
+                new NodeReport(
+                        node,
+                        0,
+                        NodeState.FOLLOWER,
+                        "",
+                        none,
+                        none,
+                        none,
+                        Map.of(),
+                        0,
+                        -1,
+                        -1,
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        NodeReport.NO_UPGRADE,
+                        impairments));
     }
 
     private List<String> codesAfter(long millis) {

@@ -1,6 +1,5 @@
 package io.ngrid.node.client.session;
 
-import java.util.function.LongSupplier;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -13,6 +12,7 @@ import io.ngrid.node.state.GatewayClaims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Bounds the pending calls of a node, so that no call is queued behind one that waits for it [R7]. Thread-safe.
@@ -26,31 +26,31 @@ final class CallAdmission {
     static final int WAITING_PER_QUEUE = 64;
 
     /** The wait of a thread that must not block. */
-static final LongSupplier NO_WAIT = () -> 0;
+    static final LongSupplier NO_WAIT = () -> 0;
 
-private final int maxCalls;
+    private final int maxCalls;
     private final CallLimiter settling;
     private final CallLimiter receiving;
     private final CallLimiter others;
-private final CallLimiter renewing;
+    private final CallLimiter renewing;
 
-/** The renewals of deliveries are numerous, and must not use up the limit of the others. */
-private final CallLimiter extending;
+    /** The renewals of deliveries are numerous, and must not use up the limit of the others. */
+    private final CallLimiter extending;
 
-private final LongSupplier backlogLimit;
+    private final LongSupplier backlogLimit;
 
-/** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
-private final CallLimiter paced;
+    /** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
+    private final CallLimiter paced;
 
     // Guarded by this. They count the calls that may wait, from their admission to their completion.
     private final Map<WaitingCalls.Key, Integer> waiting = new HashMap<>();
     private int allWaiting;
 
     CallAdmission(int maxCalls, long maxBytes, LongSupplier backlogLimit) {
-this.backlogLimit = backlogLimit;
-paced = new CallLimiter(maxCalls, backlogLimit);
-renewing = new CallLimiter(maxCalls, maxBytes / 4);
-extending = new CallLimiter(maxCalls, maxBytes / 4);
+        this.backlogLimit = backlogLimit;
+        paced = new CallLimiter(maxCalls, backlogLimit);
+        renewing = new CallLimiter(maxCalls, maxBytes / 4);
+        extending = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
         settling = new CallLimiter(maxCalls, maxBytes / 4);
         receiving = new CallLimiter(maxCalls, maxBytes / 4);
@@ -59,9 +59,9 @@ extending = new CallLimiter(maxCalls, maxBytes / 4);
 
     /**
      * Admits a call.
- *
- * @param waitNanos supplies how much longer it may block
- * @param interruptible see {@link CallLimiter#acquire}
+     *
+     * @param waitNanos supplies how much longer it may block
+     * @param interruptible see {@link CallLimiter#acquire}
      * @throws OverloadedException if there is no capacity in time
      */
     void admit(PendingCall<?> call, LongSupplier waitNanos, boolean interruptible) throws InterruptedException {
@@ -72,11 +72,11 @@ extending = new CallLimiter(maxCalls, maxBytes / 4);
             }
             CallLimiter limiter = call instanceof PendingWrite write ? limiter(write) : others;
             call.inBacklog = limiter == others;
-if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.MAX_VALUE) {
-acquire(paced, call, waitNanos, interruptible);
-call.paced = true;
-}
-acquire(limiter, call, limiter == renewing || limiter == extending ? NO_WAIT : waitNanos, interruptible);
+            if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.MAX_VALUE) {
+                acquire(paced, call, waitNanos, interruptible);
+                call.paced = true;
+            }
+            acquire(limiter, call, limiter == renewing || limiter == extending ? NO_WAIT : waitNanos, interruptible);
             call.limiter = limiter;
             admitted = true;
         } finally {
@@ -86,15 +86,20 @@ acquire(limiter, call, limiter == renewing || limiter == extending ? NO_WAIT : w
         }
     }
 
-    private static void acquire(CallLimiter limiter, PendingCall<?> call, LongSupplier waitNanos, boolean interruptible) throws InterruptedException {
-if (!limiter.tryAcquire(call.weight) && !limiter.acquire(call.weight, target(call), waitNanos.getAsLong(), interruptible)) {
-throw new OverloadedException("not executed: too many operations are pending on this node");
-}
-}
+    private static void acquire(CallLimiter limiter, PendingCall<?> call, LongSupplier waitNanos, boolean interruptible)
+            throws InterruptedException {
+        if (!limiter.tryAcquire(call.weight)
+                && !limiter.acquire(call.weight, target(call), waitNanos.getAsLong(), interruptible)) {
+            throw new OverloadedException("not executed: too many operations are pending on this node");
+        }
+    }
 
-/** See {@link io.ngrid.node.client.GridClient#hasCapacity}. */
+    /** See {@link io.ngrid.node.client.GridClient#hasCapacity}. */
     boolean hasCapacity() {
-        return settling.isHalfEmpty() && receiving.isHalfEmpty() && others.isHalfEmpty() && others.bytes() < backlogLimit.getAsLong() / 2;
+        return settling.isHalfEmpty()
+                && receiving.isHalfEmpty()
+                && others.isHalfEmpty()
+                && others.bytes() < backlogLimit.getAsLong() / 2;
     }
 
     /** Returns the capacity of a call that starts to wait. Idempotent. */
@@ -104,10 +109,10 @@ throw new OverloadedException("not executed: too many operations are pending on 
             limiter.release(call.weight);
             call.limiter = null;
         }
-if (call.paced) {
-paced.release(call.weight);
-call.paced = false;
-}
+        if (call.paced) {
+            paced.release(call.weight);
+            call.paced = false;
+        }
     }
 
     /** Returns all that a call holds. Idempotent. */
@@ -138,8 +143,10 @@ call.paced = false;
 
     private CallLimiter limiter(PendingWrite write) {
         Action action = write.action;
-        if (write.renews) { return action instanceof DeliveryAction.Extend ? extending : renewing; }
-if (write.turnOnly || write.consumes()) {
+        if (write.renews) {
+            return action instanceof DeliveryAction.Extend ? extending : renewing;
+        }
+        if (write.turnOnly || write.consumes()) {
             return receiving;
         }
         boolean settles = action instanceof DeliveryAction.Settling

@@ -36,8 +36,8 @@ final class CallCompleter {
     private final AbandonedReceives abandonedReceives = new AbandonedReceives();
     private final UnansweredCalls unanswered = new UnansweredCalls();
     final Backlog backlog;
-final RenewalDelay renewalDelay = new RenewalDelay();
-private int orphans;
+    final RenewalDelay renewalDelay = new RenewalDelay();
+    private int orphans;
 
     /** @param retry queues a waiting call */
     CallCompleter(
@@ -47,8 +47,10 @@ private int orphans;
             WritePipeline writes,
             ReadPipeline reads,
             WaitingCalls waiting,
-            CallBatcher batcher, Backlog backlog, Consumer<PendingWrite> retry) {
-this.backlog = backlog;
+            CallBatcher batcher,
+            Backlog backlog,
+            Consumer<PendingWrite> retry) {
+        this.backlog = backlog;
         this.retry = retry;
         this.out = out;
         this.connection = connection;
@@ -86,14 +88,14 @@ this.backlog = backlog;
 
     void succeed(PendingRead read, GridClient.ReadResult result, long now) {
         backlog.onSucceeded(read, now);
-remove(read, now);
+        remove(read, now);
         deliver(read, result, result.answer() instanceof Answer.Failed);
     }
 
     /** Completes a write whose sequence is settled. */
     void succeed(PendingWrite write, GridClient.WriteResult result, long now) {
         untrack(write, now);
-backlog.onSucceeded(write, now);
+        backlog.onSucceeded(write, now);
         if (write.orphaned) {
             out.complete(() -> write.unclaimed(result));
         } else if (write.withdrawn && write.hasToWait(result)) {
@@ -142,9 +144,11 @@ backlog.onSucceeded(write, now);
     }
 
     /** See {@link CallWindow#isTooLate}. */
-void failUnsent(PendingCall<?> call, long now) { fail(call, timeouts.tooLate(call, now), now); }
+    void failUnsent(PendingCall<?> call, long now) {
+        fail(call, timeouts.tooLate(call, now), now);
+    }
 
-void withdraw(PendingCall<?> call, long now) {
+    void withdraw(PendingCall<?> call, long now) {
         remove(call, now);
         complete(call, call::withdraw);
     }
@@ -174,9 +178,12 @@ void withdraw(PendingCall<?> call, long now) {
 
     void expire(long now) {
         for (PendingCall<?> call = deadlines.firstDue(now); call != null; call = deadlines.firstDue(now)) {
-            if (call instanceof PendingRead read && !read.sent && reads.inFlightCount() + writes.window().size() > 0 && connection.canSend()) {
-failUnsent(read, now);
-} else if (call instanceof PendingRead read) {
+            if (call instanceof PendingRead read
+                    && !read.sent
+                    && reads.inFlightCount() + writes.window().size() > 0
+                    && connection.canSend()) {
+                failUnsent(read, now);
+            } else if (call instanceof PendingRead read) {
                 fail(read, timeouts.unanswered(read), now);
             } else if (call instanceof PendingWrite write) {
                 switch (write.phase) {
@@ -214,7 +221,7 @@ failUnsent(read, now);
             orphan(write, now);
         } else {
             writes.onTimedOut(write);
-fail(write, timeouts.unanswered(write), now);
+            fail(write, timeouts.unanswered(write), now);
         }
     }
 
@@ -329,7 +336,7 @@ fail(write, timeouts.unanswered(write), now);
             }
         }
         renewalDelay.onFinished(call, now);
-deadlines.remove(call);
+        deadlines.remove(call);
         call.finished = true;
     }
 }

@@ -1,12 +1,11 @@
 package io.ngrid.node.client.session;
 
-import java.util.function.LongSupplier;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Limits the number and total size of pending calls [R7]. Blocked threads take turns by their queue or map, and are admitted
@@ -20,10 +19,12 @@ final class CallLimiter {
     private int calls;
     private long bytes;
 
-    CallLimiter(int maxCalls, long maxBytes) { this(maxCalls, () -> maxBytes); }
+    CallLimiter(int maxCalls, long maxBytes) {
+        this(maxCalls, () -> maxBytes);
+    }
 
-/** Blocked threads see a change of the byte limit only when capacity is released. */
-CallLimiter(int maxCalls, LongSupplier maxBytes) {
+    /** Blocked threads see a change of the byte limit only when capacity is released. */
+    CallLimiter(int maxCalls, LongSupplier maxBytes) {
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
     }
@@ -36,8 +37,7 @@ CallLimiter(int maxCalls, LongSupplier maxBytes) {
      * @param interruptible if false, an interrupt does not end the wait, and the interrupt flag is preserved
      * @return false on timeout
      */
-    boolean acquire(long size, String target, long waitNanos, boolean interruptible)
-            throws InterruptedException {
+    boolean acquire(long size, String target, long waitNanos, boolean interruptible) throws InterruptedException {
         boolean interrupted = false;
         lock.lock();
         try {
@@ -48,7 +48,7 @@ CallLimiter(int maxCalls, LongSupplier maxBytes) {
                 return false;
             }
             Condition waiter = lock.newCondition();
-            
+
             try {
                 waiters.computeIfAbsent(target, key -> new ArrayDeque<>()).add(waiter);
                 long remaining = waitNanos;
@@ -82,16 +82,20 @@ CallLimiter(int maxCalls, LongSupplier maxBytes) {
     }
 
     /** Acquires capacity if that is possible without waiting. */
-boolean tryAcquire(long size) {
-lock.lock();
-try {
-boolean fits = waiters.isEmpty() && hasCapacity(size);
-if (fits) { add(size); }
-return fits;
-} finally { lock.unlock(); }
-}
+    boolean tryAcquire(long size) {
+        lock.lock();
+        try {
+            boolean fits = waiters.isEmpty() && hasCapacity(size);
+            if (fits) {
+                add(size);
+            }
+            return fits;
+        } finally {
+            lock.unlock();
+        }
+    }
 
-void release(long size) {
+    void release(long size) {
         lock.lock();
         try {
             calls--;
@@ -116,12 +120,16 @@ void release(long size) {
     }
 
     /** The total size of the pending calls. */
-long bytes() {
-lock.lock();
-try { return bytes; } finally { lock.unlock(); }
-}
+    long bytes() {
+        lock.lock();
+        try {
+            return bytes;
+        } finally {
+            lock.unlock();
+        }
+    }
 
-private boolean hasCapacity(long size) {
+    private boolean hasCapacity(long size) {
         return calls == 0 || (calls < maxCalls && bytes + size <= maxBytes.getAsLong());
     }
 

@@ -64,7 +64,7 @@ final class CallWindow {
         window.onCompleted(call.chargedBytes, call.windowMark, latencyNanos);
         roundNanos = Math.max(roundNanos, latencyNanos);
         // A renewal does not wait for room, so its latency can be much lower than that of queued calls.
-if (call.windowMark >= roundMark && !(call instanceof PendingWrite write && write.renews)) {
+        if (call.windowMark >= roundMark && !(call instanceof PendingWrite write && write.renews)) {
             round = (round + 1) % recentNanos.length;
             recentNanos[round] = roundNanos;
             roundNanos = 0;

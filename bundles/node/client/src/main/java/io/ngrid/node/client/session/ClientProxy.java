@@ -10,7 +10,6 @@ import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.DeliveryAction;
-import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -99,7 +98,9 @@ public final class ClientProxy {
                 writes,
                 reads,
                 waiting,
-                batcher, new Backlog(flow), call -> retry(call, 0));
+                batcher,
+                new Backlog(flow),
+                call -> retry(call, 0));
     }
 
     // ---- calls
@@ -111,7 +112,7 @@ public final class ClientProxy {
         boolean renews = call instanceof PendingWrite write && write.renews;
         call.arrival = renews ? firstArrival((PendingWrite) call) + call.id : ++lastArrival;
         completer.accept(call);
-completer.backlog.onSubmitted(call, now);
+        completer.backlog.onSubmitted(call, now);
         if (retired) {
             completer.reject(call, new NodeClosedException("not executed: the node is closed"));
         } else if (outOfServiceReason != null) {
@@ -140,7 +141,9 @@ completer.backlog.onSubmitted(call, now);
             if (call instanceof PendingWrite write) {
                 write.waitsFirst = false;
                 writes.add(write);
-if (renews && connection.canSend()) { completer.renewalDelay.onSubmitted(write); }
+                if (renews && connection.canSend()) {
+                    completer.renewalDelay.onSubmitted(write);
+                }
             } else if (call instanceof PendingRead read) {
                 reads.add(read);
             }
@@ -149,9 +152,11 @@ if (renews && connection.canSend()) { completer.renewalDelay.onSubmitted(write);
     }
 
     /** Each delivery has its own renewal, and thousands of them must not delay that of a lock. */
-private static long firstArrival(PendingWrite renewal) { return renewal.action instanceof DeliveryAction.Extend ? Long.MIN_VALUE / 2 : Long.MIN_VALUE; }
+    private static long firstArrival(PendingWrite renewal) {
+        return renewal.action instanceof DeliveryAction.Extend ? Long.MIN_VALUE / 2 : Long.MIN_VALUE;
+    }
 
-/** Cancels a call unless it may have been executed. See {@link GridClient#withdraw}. */
+    /** Cancels a call unless it may have been executed. See {@link GridClient#withdraw}. */
     public void cancel(PendingCall<?> call, long nowNanos) {
         now = nowNanos;
         if (call.finished) {
@@ -184,12 +189,16 @@ private static long firstArrival(PendingWrite renewal) { return renewal.action i
     }
 
     /** The bytes of pending calls from which further callers should be blocked, or {@link Long#MAX_VALUE} [R8]. Any thread. */
-public long backlogLimit() { return completer.backlog.limit(); }
+    public long backlogLimit() {
+        return completer.backlog.limit();
+    }
 
-/** The longest time that an automatic renewal has recently taken or been waiting, or 0. */
-public long renewalDelayNanos() { return completer.renewalDelay.nanos(now); }
+    /** The longest time that an automatic renewal has recently taken or been waiting, or 0. */
+    public long renewalDelayNanos() {
+        return completer.renewalDelay.nanos(now);
+    }
 
-// ---- lifecycle
+    // ---- lifecycle
 
     /**
      * Called when the leader or the connection to it has changed. Sends {@link Request.Open}, and then resends all
@@ -201,8 +210,8 @@ public long renewalDelayNanos() { return completer.renewalDelay.nanos(now); }
     public void onLeaderChange(@Nullable NodeId leader, long epoch, String reason, long nowNanos) {
         now = nowNanos;
         connection.change(leader, reason);
-completer.backlog.publish(connection.canSend());
-completer.renewalDelay.onLeaderChange();
+        completer.backlog.publish(connection.canSend());
+        completer.renewalDelay.onLeaderChange();
         outOfServiceReason = null;
         writes.resendTimer.reset();
         handshake.resetBackoff();
@@ -324,14 +333,17 @@ completer.renewalDelay.onLeaderChange();
             }
         } else if (response instanceof Response.Executed executed) {
             completer.releasesFor(executed, now).forEach(release -> submit(release, now));
-            onExecuted(writes.onResponse(executed.session(), executed.sequence(), now), executed.result(), executed.bodies());
+            onExecuted(
+                    writes.onResponse(executed.session(), executed.sequence(), now),
+                    executed.result(),
+                    executed.bodies());
         } else if (response instanceof Response.Results results) {
             onResults(results.session(), results.first(), results.results());
         } else if (response instanceof Response.Part part) {
             PendingWrite write = writes.inFlight(part.session(), part.sequence());
             if (write != null) {
                 write.parts.add(part.from(), part.bodies());
-writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
+                writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.ReadEmpty empty) {
             onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
@@ -426,7 +438,7 @@ writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             return;
         }
         writes.onExecuted(write, bodies, now);
-int kept = write.parts.keptCount(bodies);
+        int kept = write.parts.keptCount(bodies);
         if (kept < bodies.size()
                 && write.action instanceof DeliveryAction.Leasing receive
                 && result instanceof Result.Received received) {
@@ -549,7 +561,7 @@ int kept = write.parts.keptCount(bodies);
 
     /** Runs after every event: sends the requests that may be sent, and reports changes of the waiters. */
     private void flush() {
-completer.backlog.publish(connection.canSend());
+        completer.backlog.publish(connection.canSend());
         if (connection.canSend()) {
             writes.tick(now, connection.generation());
             sendQueued();
@@ -579,16 +591,23 @@ completer.backlog.publish(connection.canSend());
     }
 
     private void sendOrFail(PendingRead read) {
-if (reads.flow.isTooLate(read, now)) { completer.failUnsent(read, now); } else { reads.sendFirst(writes.window(), now); }
-}
+        if (reads.flow.isTooLate(read, now)) {
+            completer.failUnsent(read, now);
+        } else {
+            reads.sendFirst(writes.window(), now);
+        }
+    }
 
-private void sendOrFail(PendingWrite write) {
-if (!write.renews && writes.flow.isTooLate(write, now)) { completer.failUnsent(write, now); } else {
-write.resultBytes = out.previousBytes(write.action);
-writes.sendFirst(connection.generation(), now); }
-}
+    private void sendOrFail(PendingWrite write) {
+        if (!write.renews && writes.flow.isTooLate(write, now)) {
+            completer.failUnsent(write, now);
+        } else {
+            write.resultBytes = out.previousBytes(write.action);
+            writes.sendFirst(connection.generation(), now);
+        }
+    }
 
-private void sendRead(PendingRead read, long after) {
+    private void sendRead(PendingRead read, long after) {
         if (connection.leader() != null) {
             long millis = Math.max(1, (read.deadline - now) / 1_000_000);
             out.send(new Request.Read(writes.session(), read.id, after, millis, read.query));

@@ -52,8 +52,10 @@ public final class EventLoopClient implements GridClient {
         /** Queues a call of {@link ClientProxy#release}. */
         default void flush() {}
 
-/** See {@link ClientProxy#backlogLimit}. */
-default long backlogLimit() { return Long.MAX_VALUE; }
+        /** See {@link ClientProxy#backlogLimit}. */
+        default long backlogLimit() {
+            return Long.MAX_VALUE;
+        }
 
         /** See {@link GridClient#state}. */
         @Nullable
@@ -238,12 +240,16 @@ default long backlogLimit() { return Long.MAX_VALUE; }
     }
 
     @Override
-    public long backlogLimit() { return mustNotBlock() ? Long.MAX_VALUE : inbox.backlogLimit(); }
+    public long backlogLimit() {
+        return mustNotBlock() ? Long.MAX_VALUE : inbox.backlogLimit();
+    }
 
-private boolean mustNotBlock() { return onCallbackThread() || CallbackExecutor.isCallbackThread(); }
+    private boolean mustNotBlock() {
+        return onCallbackThread() || CallbackExecutor.isCallbackThread();
+    }
 
-@Override
-public boolean hasCapacity() {
+    @Override
+    public boolean hasCapacity() {
         return admission.hasCapacity() && (callbacks == null || !callbacks.isCongested());
     }
 
@@ -362,8 +368,8 @@ public boolean hasCapacity() {
     private <T> CompletableFuture<T> submit(PendingCall<T> call, boolean interruptible) {
         call.weight = call.bytes() + (call instanceof PendingWrite write ? copiesWeight(write.action) : 0);
         try {
-            LongSupplier maxWaitNanos = mustNotBlock()
-                    ? CallAdmission.NO_WAIT : () -> call.definiteDeadline() - nanoTime.getAsLong();
+            LongSupplier maxWaitNanos =
+                    mustNotBlock() ? CallAdmission.NO_WAIT : () -> call.definiteDeadline() - nanoTime.getAsLong();
             admission.admit(call, maxWaitNanos, interruptible);
         } catch (OverloadedException e) {
             return CompletableFuture.failedFuture(e);

@@ -55,20 +55,20 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
     @Nullable
     CallLimiter limiter;
 
-/** Whether it is of a kind that the {@link Backlog} limits. Set before it is submitted. */
-boolean inBacklog;
+    /** Whether it is of a kind that the {@link Backlog} limits. Set before it is submitted. */
+    boolean inBacklog;
 
-/** Whether it holds capacity under that limit, which does not apply to every caller. */
-boolean paced;
+    /** Whether it holds capacity under that limit, which does not apply to every caller. */
+    boolean paced;
 
-// Its measurement in the Backlog.
-long submittedNanos;
-long backlogMark;
+    // Its measurement in the Backlog.
+    long submittedNanos;
+    long backlogMark;
 
-// Its measurement in a CallWindow, from when it was first sent; for a write, with the current sequence.
-long sentNanos;
-long windowMark;
-long chargedBytes;
+    // Its measurement in a CallWindow, from when it was first sent; for a write, with the current sequence.
+    long sentNanos;
+    long windowMark;
+    long chargedBytes;
 
     /** Whether completing it only unblocks a thread. Set by that thread, possibly after the call has completed. */
     volatile boolean awaited;

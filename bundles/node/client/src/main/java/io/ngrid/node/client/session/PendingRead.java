@@ -15,8 +15,8 @@ public final class PendingRead extends PendingCall<GridClient.ReadResult> {
 
     boolean sent;
 
-/** Whether it was resent after a rejection or an outage. */
-boolean retried;
+    /** Whether it was resent after a rejection or an outage. */
+    boolean retried;
 
     /** Whether the leader has rejected it, so that it must be resent. */
     boolean needsResend;

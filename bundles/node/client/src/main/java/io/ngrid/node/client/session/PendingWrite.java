@@ -31,14 +31,14 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     Phase phase = Phase.QUEUED;
     long sequence;
-    
+
     /** The expected size of its result while it is in flight. */
     long resultBytes;
 
     /** See {@link ReceiveSizes}. */
-int maxElements = Integer.MAX_VALUE;
+    int maxElements = Integer.MAX_VALUE;
 
-/** Attempts sent with the current sequence. */
+    /** Attempts sent with the current sequence. */
     int attempts;
     /** How many of those attempts the leader has rejected. */
     int rejectedAttempts;
@@ -137,8 +137,9 @@ int maxElements = Integer.MAX_VALUE;
                     : Request.Write.PROBE;
         }
         if (action instanceof DeliveryAction.Receive receive && receive.max() > maxElements) {
-return new DeliveryAction.Receive(receive.queue(), maxElements, receive.leaseNanos(), receive.forClient()); }
-return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
+            return new DeliveryAction.Receive(receive.queue(), maxElements, receive.leaseNanos(), receive.forClient());
+        }
+        return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
     }
 
     /** Returns the refusal if a result shows that no attempt of a refused write took effect, otherwise null. */
@@ -155,9 +156,11 @@ return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Pol
     }
 
     /** Whether its result can have elements. */
-boolean consumes() { return action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll; }
+    boolean consumes() {
+        return action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll;
+    }
 
-boolean waits() {
+    boolean waits() {
         return waitNanos > 0;
     }
 

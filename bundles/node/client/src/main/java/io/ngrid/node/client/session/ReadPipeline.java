@@ -22,12 +22,12 @@ final class ReadPipeline {
     private final TreeMap<Long, PendingRead> queue = new TreeMap<>();
     private final TreeMap<Long, PendingRead> inFlight = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
-final CallWindow flow;
+    final CallWindow flow;
     private long bytes; // of the reads in flight
     private long queuedBytes;
 
     ReadPipeline(long maxBytes, FlowLimits flowLimits, Sender sender) {
-this.flow = new CallWindow(flowLimits, maxBytes);
+        this.flow = new CallWindow(flowLimits, maxBytes);
         this.maxBytes = maxBytes;
         this.sender = sender;
     }
@@ -35,7 +35,7 @@ this.flow = new CallWindow(flowLimits, maxBytes);
     void clear() {
         queue.clear();
         inFlight.clear();
-flow.releaseAll();
+        flow.releaseAll();
         queuedBytes = 0;
         bytes = 0;
     }
@@ -55,7 +55,9 @@ flow.releaseAll();
 
     /** Whether another read may be sent. One that exceeds the byte limit is sent alone. */
     private boolean admits(PendingRead read) {
-        return inFlight.size() < MAX_IN_FLIGHT && flow.room() > 0 && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
+        return inFlight.size() < MAX_IN_FLIGHT
+                && flow.room() > 0
+                && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
     }
 
     int queuedCount() {
@@ -80,7 +82,7 @@ flow.releaseAll();
         queuedBytes -= read.bytes();
         read.sent = true;
         inFlight.put(read.id, read);
-flow.charge(read, flow.expectedAnswerBytes(), now);
+        flow.charge(read, flow.expectedAnswerBytes(), now);
         bytes += read.bytes();
         send(read, window);
     }
@@ -91,7 +93,7 @@ flow.charge(read, flow.expectedAnswerBytes(), now);
             throw new IllegalStateException("read " + read.id + " is not tracked, sent=" + read.sent);
         }
         if (read.sent) {
-flow.release(read);
+            flow.release(read);
             bytes -= read.bytes();
         } else {
             queuedBytes -= read.bytes();
@@ -99,13 +101,15 @@ flow.release(read);
     }
 
     void onAnswered(PendingRead read, long answerBytes, long now) {
-resendTimer.resetBackoff();
-flow.recordAnswer(answerBytes);
-if (!read.retried) { flow.onAnswered(read, now); }
-}
+        resendTimer.resetBackoff();
+        flow.recordAnswer(answerBytes);
+        if (!read.retried) {
+            flow.onAnswered(read, now);
+        }
+    }
 
-void onRejected(PendingRead read, Rejection rejection, long now) {
-read.retried = true;
+    void onRejected(PendingRead read, Rejection rejection, long now) {
+        read.retried = true;
         read.rejection = rejection;
         read.needsResend = true;
         resendTimer.scheduleAfterBackoff(now);
@@ -115,9 +119,9 @@ read.retried = true;
     void resendAll(SequenceWindow window) {
         resendTimer.reset();
         for (PendingRead read : new ArrayList<>(inFlight.values())) {
-read.retried = true;
-send(read, window);
-}
+            read.retried = true;
+            send(read, window);
+        }
     }
 
     void tick(SequenceWindow window, long now) {

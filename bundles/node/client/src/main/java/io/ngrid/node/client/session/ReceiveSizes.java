@@ -39,7 +39,9 @@ final class ReceiveSizes {
     /** Doubles a limit that a receive has reached without a late part. */
     void onReceived(PendingWrite write, int elements) {
         if (write.action instanceof DeliveryAction.Receive receive && elements == limit(write)) {
-            limits.compute(receive.queue(), (queue, limit) -> 2 * elements < DistributedQueue.MAX_RECEIVE ? 2 * elements : null);
+            limits.compute(
+                    receive.queue(),
+                    (queue, limit) -> 2 * elements < DistributedQueue.MAX_RECEIVE ? 2 * elements : null);
         }
     }
 }

@@ -30,6 +30,7 @@ final class RenewalDelay {
     }
 
     long nanos(long now) {
-        return Math.max(now - measuredNanos < MEMORY_NANOS ? longestNanos : 0, timed == null ? 0 : now - timed.startNanos);
+        return Math.max(
+                now - measuredNanos < MEMORY_NANOS ? longestNanos : 0, timed == null ? 0 : now - timed.startNanos);
     }
 }

@@ -12,9 +12,9 @@ final class SequenceWindow {
     static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
 
     /** The sequences that only automatic renewals may use [R8]. */
-static final int RESERVED_OPERATIONS = 32;
+    static final int RESERVED_OPERATIONS = 32;
 
-private final SizeLimits limits;
+    private final SizeLimits limits;
 
     /** A ring buffer indexed by sequence. The slot of a settled sequence is null. */
     private final @Nullable PendingWrite[] inFlight = new PendingWrite[MAX_OPERATIONS];
@@ -24,7 +24,7 @@ private final SizeLimits limits;
     private int size;
     private long bytes;
     private long resultBytes;
-private long renewalBytes;
+    private long renewalBytes;
 
     /** Cached, because every request includes the list. */
     private @Nullable List<Long> closed;
@@ -38,17 +38,21 @@ private long renewalBytes;
     }
 
     /**
- * Whether another write may be sent. One that exceeds the byte limit is sent alone. A write that the leader would defer for the size of
- * earlier results waits without a sequence, so that renewals can overtake it [R7].
- */
-boolean admits(PendingWrite write) {
-return next - floor < MAX_OPERATIONS - (write.renews ? 0 : RESERVED_OPERATIONS)
-&& (bytes == renewalBytes && !write.renews || bytes + write.bytes() <= limits.windowBytes() || hasReserveFor(write))
-&& resultBytes < limits.rememberedBytes();
-}
+     * Whether another write may be sent. One that exceeds the byte limit is sent alone. A write that the leader would defer for the size of
+     * earlier results waits without a sequence, so that renewals can overtake it [R7].
+     */
+    boolean admits(PendingWrite write) {
+        return next - floor < MAX_OPERATIONS - (write.renews ? 0 : RESERVED_OPERATIONS)
+                && (bytes == renewalBytes && !write.renews
+                        || bytes + write.bytes() <= limits.windowBytes()
+                        || hasReserveFor(write))
+                && resultBytes < limits.rememberedBytes();
+    }
 
-/** Whether a write is a renewal that may exceed the byte limits. */
-boolean hasReserveFor(PendingWrite write) { return write.renews && renewalBytes < limits.renewalBytes(); }
+    /** Whether a write is a renewal that may exceed the byte limits. */
+    boolean hasReserveFor(PendingWrite write) {
+        return write.renews && renewalBytes < limits.renewalBytes();
+    }
 
     void add(PendingWrite write) {
         if (!admits(write)) {
@@ -60,7 +64,7 @@ boolean hasReserveFor(PendingWrite write) { return write.renews && renewalBytes 
         size++;
         bytes += write.bytes();
         resultBytes += write.resultBytes;
-renewalBytes += write.renews ? write.bytes() : 0;
+        renewalBytes += write.renews ? write.bytes() : 0;
     }
 
     @Nullable
@@ -89,7 +93,7 @@ renewalBytes += write.renews ? write.bytes() : 0;
         size--;
         bytes -= write.bytes();
         resultBytes -= write.resultBytes;
-renewalBytes -= write.renews ? write.bytes() : 0;
+        renewalBytes -= write.renews ? write.bytes() : 0;
         closed = null;
         while (floor < next && get(floor) == null) {
             floor++;

@@ -39,12 +39,13 @@ final class TimeoutErrors {
     }
 
     /** For a call that has waited in a backlog for most of its timeout. */
-NGridException tooLate(PendingCall<?> call, long now) {
-return new OverloadedException("not executed: the call waited " + (now - call.deadline + call.timeoutNanos) / NANOS_PER_MILLI
-+ " ms behind other calls of this node, and too little of its timeout remains. Keep fewer calls pending, or raise operation.timeout");
-}
+    NGridException tooLate(PendingCall<?> call, long now) {
+        return new OverloadedException(
+                "not executed: the call waited " + (now - call.deadline + call.timeoutNanos) / NANOS_PER_MILLI
+                        + " ms behind other calls of this node, and too little of its timeout remains. Keep fewer calls pending, or raise operation.timeout");
+    }
 
-/** For a write whose attempts were all rejected. */
+    /** For a write whose attempts were all rejected. */
     NGridException rejected(PendingWrite write) {
         return connection.leader() == null
                 ? noLeader()

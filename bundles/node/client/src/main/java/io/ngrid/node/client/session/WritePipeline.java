@@ -19,22 +19,22 @@ final class WritePipeline {
     private final Consumer<Request> out;
     private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
-final CallWindow flow;
-final ReceiveSizes receiveSizes;
+    final CallWindow flow;
+    final ReceiveSizes receiveSizes;
     private long queuedBytes;
     private UUID session;
     private SequenceWindow window;
     private int resendCount; // writes in flight that must be resent
 
     /** The last write that has timed out on this connection. It occupies the network and the log until it or a later one is answered. */
-private @Nullable PendingWrite abandoned;
+    private @Nullable PendingWrite abandoned;
 
-private long abandonedBytes;
+    private long abandonedBytes;
 
-WritePipeline(UUID session, SizeLimits limits, FlowLimits flowLimits, Consumer<Request> out) {
-this.flow = new CallWindow(flowLimits, limits.windowBytes());
+    WritePipeline(UUID session, SizeLimits limits, FlowLimits flowLimits, Consumer<Request> out) {
+        this.flow = new CallWindow(flowLimits, limits.windowBytes());
         this.receiveSizes = new ReceiveSizes(flowLimits.maxWindowNanos());
-this.limits = limits;
+        this.limits = limits;
         this.window = new SequenceWindow(limits);
         this.session = session;
         this.out = out;
@@ -56,7 +56,7 @@ this.limits = limits;
         }
         window = new SequenceWindow(limits); // first, because it can run out of memory
         session = newSession;
-forgetAbandoned();
+        forgetAbandoned();
         resendTimer.reset();
     }
 
@@ -92,17 +92,19 @@ forgetAbandoned();
      */
     boolean admits(PendingWrite first) {
         // A small write finds out why the leader does not answer abandoned ones.
-boolean probes = window.size() == 0 && first.bytes() <= limits.largeResultBytes();
-return resendCount == 0 && window.admits(first) && (flow.room() > abandonedBytes || window.hasReserveFor(first) || probes);
+        boolean probes = window.size() == 0 && first.bytes() <= limits.largeResultBytes();
+        return resendCount == 0
+                && window.admits(first)
+                && (flow.room() > abandonedBytes || window.hasReserveFor(first) || probes);
     }
 
     void sendFirst(long connection, long now) {
         PendingWrite write = queue.pollFirstEntry().getValue();
         queuedBytes -= write.bytes();
         window.add(write);
-flow.charge(write, write.consumes() ? flow.expectedAnswerBytes() : write.resultBytes, now);
+        flow.charge(write, write.consumes() ? flow.expectedAnswerBytes() : write.resultBytes, now);
         write.phase = PendingWrite.Phase.IN_FLIGHT;
-write.maxElements = receiveSizes.limit(write);
+        write.maxElements = receiveSizes.limit(write);
         send(write, connection);
     }
 
@@ -121,27 +123,29 @@ write.maxElements = receiveSizes.limit(write);
     }
 
     /** Records a response, and returns its write unless that is settled. */
-@Nullable
-PendingWrite onResponse(UUID sessionId, long sequence, long now) {
-if (abandoned != null && sequence >= abandoned.sequence && sessionId.equals(session)) {
-measure(abandoned, now);
-forgetAbandoned();
-}
-return inFlight(sessionId, sequence);
-}
+    @Nullable
+    PendingWrite onResponse(UUID sessionId, long sequence, long now) {
+        if (abandoned != null && sequence >= abandoned.sequence && sessionId.equals(session)) {
+            measure(abandoned, now);
+            forgetAbandoned();
+        }
+        return inFlight(sessionId, sequence);
+    }
 
-private void forgetAbandoned() {
-abandoned = null;
-abandonedBytes = 0;
-}
+    private void forgetAbandoned() {
+        abandoned = null;
+        abandonedBytes = 0;
+    }
 
-private void measure(PendingWrite write, long now) {
-if (write.attempts == 1) { flow.onAnswered(write, now); }
-}
+    private void measure(PendingWrite write, long now) {
+        if (write.attempts == 1) {
+            flow.onAnswered(write, now);
+        }
+    }
 
-/** Resends all writes in flight, in order, after a change of leader or connection. */
+    /** Resends all writes in flight, in order, after a change of leader or connection. */
     void resendAll(long connection) {
-forgetAbandoned();
+        forgetAbandoned();
         for (PendingWrite write : window.from(0)) {
             write.unansweredAttempts = 0;
             send(write, connection);
@@ -200,25 +204,27 @@ forgetAbandoned();
     }
 
     /** Settles a write that has a result with these bodies. */
-void onExecuted(PendingWrite write, List<byte[]> bodies, long now) {
-measure(write, now);
-if (write.consumes()) { flow.recordAnswer(Action.totalBytes(bodies));
-receiveSizes.onReceived(write, bodies.size()); }
-settle(write);
-}
+    void onExecuted(PendingWrite write, List<byte[]> bodies, long now) {
+        measure(write, now);
+        if (write.consumes()) {
+            flow.recordAnswer(Action.totalBytes(bodies));
+            receiveSizes.onReceived(write, bodies.size());
+        }
+        settle(write);
+    }
 
-/** Keeps charging a write that is about to be settled without a response. */
-void onTimedOut(PendingWrite write) {
-if (write.unansweredAttempts > 0) {
-abandonedBytes += write.bytes();
-abandoned = abandoned == null || write.sequence > abandoned.sequence ? write : abandoned;
-}
-}
+    /** Keeps charging a write that is about to be settled without a response. */
+    void onTimedOut(PendingWrite write) {
+        if (write.unansweredAttempts > 0) {
+            abandonedBytes += write.bytes();
+            abandoned = abandoned == null || write.sequence > abandoned.sequence ? write : abandoned;
+        }
+    }
 
-void settle(PendingWrite write) {
+    void settle(PendingWrite write) {
         clearResendMark(write);
         window.settle(write);
-flow.release(write);
+        flow.release(write);
     }
 
     /** Resends the marked writes if the timer is due. */

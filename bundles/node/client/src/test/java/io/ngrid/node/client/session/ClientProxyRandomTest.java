@@ -85,7 +85,13 @@ class ClientProxyRandomTest {
             threads = 1 + random.nextInt(40);
             now = random.nextBoolean() ? Long.MAX_VALUE - 3_000 * MILLI : random.nextLong();
             sessions.add(new UUID(1, 1));
-            proxy = new ClientProxy(sessions.get(0), 1, SizeLimits.DEFAULT, FlowLimits.of(NGridConfig.builder().nodeId("node").build(), SizeLimits.DEFAULT, true), this, now);
+            proxy = new ClientProxy(
+                    sessions.get(0),
+                    1,
+                    SizeLimits.DEFAULT,
+                    FlowLimits.of(NGridConfig.builder().nodeId("node").build(), SizeLimits.DEFAULT, true),
+                    this,
+                    now);
         }
 
         void play() {

@@ -661,12 +661,16 @@ class ClientProxyTest {
             var unused = script.offer("" + i);
         }
         script.sent();
-for (int i = 0; i <= SequenceWindow.RESERVED_OPERATIONS; i++) { var unused = script.renewLock(); }
-assertThat(script.sent()).hasSize(32).endsWith("write 1024 floor 1 renew");
+        for (int i = 0; i <= SequenceWindow.RESERVED_OPERATIONS; i++) {
+            var unused = script.renewLock();
+        }
+        assertThat(script.sent()).hasSize(32).endsWith("write 1024 floor 1 renew");
 
-for (int sequence = 1; sequence <= 34; sequence++) { script.executed(sequence); }
+        for (int sequence = 1; sequence <= 34; sequence++) {
+            script.executed(sequence);
+        }
 
-assertThat(script.sent()).containsExactly("write 1025 floor 2 renew", "write 1026 floor 35 offer 993");
+        assertThat(script.sent()).containsExactly("write 1025 floor 2 renew", "write 1026 floor 35 offer 993");
     }
 
     @Test

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
-import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.client.StateWatch;
@@ -41,7 +41,7 @@ class EventLoopClientTest {
         final List<PendingCall<?>> calls = new ArrayList<>();
         final List<PendingCall<?>> cancelled = new ArrayList<>();
         boolean closed;
-volatile long backlogLimit = Long.MAX_VALUE;
+        volatile long backlogLimit = Long.MAX_VALUE;
 
         @Nullable
         GridState state;
@@ -63,9 +63,11 @@ volatile long backlogLimit = Long.MAX_VALUE;
         }
 
         @Override
-public long backlogLimit() { return backlogLimit; }
+        public long backlogLimit() {
+            return backlogLimit;
+        }
 
-synchronized PendingWrite write(int index) {
+        synchronized PendingWrite write(int index) {
             return (PendingWrite) calls.get(index);
         }
 
@@ -116,43 +118,53 @@ synchronized PendingWrite write(int index) {
     }
 
     @Test
-void backlogLimitBlocksOnlyOrdinaryCallsOfThreadsThatMayBlock() throws InterruptedException {
-EventLoopClient client = limitedClient(100, 1 << 20);
-inbox.backlogLimit = 1_000;
-assertThat(client.write(offer(1_000), HOUR)).isNotDone();
-Thread blocked = new Thread(() -> { var unused = client.write(offer(1), HOUR); });
-blocked.start();
-await().until(() -> blocked.getState() == Thread.State.TIMED_WAITING);
+    void backlogLimitBlocksOnlyOrdinaryCallsOfThreadsThatMayBlock() throws InterruptedException {
+        EventLoopClient client = limitedClient(100, 1 << 20);
+        inbox.backlogLimit = 1_000;
+        assertThat(client.write(offer(1_000), HOUR)).isNotDone();
+        Thread blocked = new Thread(() -> {
+            var unused = client.write(offer(1), HOUR);
+        });
+        blocked.start();
+        await().until(() -> blocked.getState() == Thread.State.TIMED_WAITING);
 
-assertThat(client.hasCapacity()).isFalse();
-assertThat(client.write(new QueueAction.Poll("q", 1), HOUR)).isNotDone();
-assertThat(client.renew(new LockAction.Renew("lock", 1, SECOND), HOUR)).isNotDone();
-client.enterCallbackThread();
-assertThat(client.write(offer(1_000), HOUR)).isNotDone();
-assertThat(inbox.size()).isEqualTo(4);
+        assertThat(client.hasCapacity()).isFalse();
+        assertThat(client.write(new QueueAction.Poll("q", 1), HOUR)).isNotDone();
+        assertThat(client.renew(new LockAction.Renew("lock", 1, SECOND), HOUR)).isNotDone();
+        client.enterCallbackThread();
+        assertThat(client.write(offer(1_000), HOUR)).isNotDone();
+        assertThat(inbox.size()).isEqualTo(4);
 
-inbox.write(0).succeed(OK);
-blocked.join();
-assertThat(inbox.size()).isEqualTo(5);
-}
+        inbox.write(0).succeed(OK);
+        blocked.join();
+        assertThat(inbox.size()).isEqualTo(5);
+    }
 
-@Test
-void backlogLimitBlocksWhileAQueueIsCreated() throws InterruptedException {
-inbox.backlogLimit = 1_000;
-ClusterCalls calls = new ClusterCalls(limitedClient(100, 1 << 20), new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")), HOUR, Codecs.bytes());
-Thread caller = new Thread(() -> { for (int i = 0; i < 2; i++) { var unused = calls.writeAsync(offer(1_000), result -> result); } });
-caller.start();
+    @Test
+    void backlogLimitBlocksWhileAQueueIsCreated() throws InterruptedException {
+        inbox.backlogLimit = 1_000;
+        ClusterCalls calls = new ClusterCalls(
+                limitedClient(100, 1 << 20),
+                new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")),
+                HOUR,
+                Codecs.bytes());
+        Thread caller = new Thread(() -> {
+            for (int i = 0; i < 2; i++) {
+                var unused = calls.writeAsync(offer(1_000), result -> result);
+            }
+        });
+        caller.start();
 
-await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
-assertThat(inbox.size()).as("only the creation").isEqualTo(1);
+        await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+        assertThat(inbox.size()).as("only the creation").isEqualTo(1);
 
-inbox.backlogLimit = Long.MAX_VALUE;
-inbox.write(0).succeed(OK);
-caller.join();
-assertThat(inbox.size()).isEqualTo(3);
-}
+        inbox.backlogLimit = Long.MAX_VALUE;
+        inbox.write(0).succeed(OK);
+        caller.join();
+        assertThat(inbox.size()).isEqualTo(3);
+    }
 
-@Test
+    @Test
     void publicationCountsForEachOfItsCopies() {
         try (OneNodeGrid grid = new OneNodeGrid()) {
             grid.raiseLevel();

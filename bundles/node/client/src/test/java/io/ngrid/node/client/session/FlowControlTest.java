@@ -23,7 +23,8 @@ class FlowControlTest {
     private final ProxyScript script = connected(true);
 
     private static ProxyScript connected(boolean adaptive) {
-        return new ProxyScript(FlowLimits.of(NGridConfig.builder().nodeId("n1").build(), SizeLimits.DEFAULT, adaptive)).connected();
+        return new ProxyScript(FlowLimits.of(NGridConfig.builder().nodeId("n1").build(), SizeLimits.DEFAULT, adaptive))
+                .connected();
     }
 
     private List<PendingWrite> offers(int count) {
@@ -53,8 +54,10 @@ class FlowControlTest {
         script.executed(5);
 
         assertThat(script.sent()).hasSize(5);
-        assertThat(calls.subList(5, 10)).allSatisfy(call -> assertThat(errorOf(call))
-                .isInstanceOf(OverloadedException.class).hasMessageContaining("waited 7500 ms"));
+        assertThat(calls.subList(5, 10))
+                .allSatisfy(call -> assertThat(errorOf(call))
+                        .isInstanceOf(OverloadedException.class)
+                        .hasMessageContaining("waited 7500 ms"));
         script.offer("new");
         assertThat(script.sent()).containsExactly("write 6 floor 6 offer new");
     }

@@ -37,10 +37,14 @@ final class ProxyScript implements ClientProxy.Out {
     private long epoch;
     final ClientProxy proxy;
 
-/** The windows have their maximum size from the start. */
-ProxyScript() { this(new FlowLimits(SizeLimits.DEFAULT.windowBytes(), TIMEOUT * MILLI, 0)); }
+    /** The windows have their maximum size from the start. */
+    ProxyScript() {
+        this(new FlowLimits(SizeLimits.DEFAULT.windowBytes(), TIMEOUT * MILLI, 0));
+    }
 
-ProxyScript(FlowLimits flow) { proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, flow, this, START); }
+    ProxyScript(FlowLimits flow) {
+        proxy = new ClientProxy(session(1), 5, SizeLimits.DEFAULT, flow, this, START);
+    }
 
     static UUID session(int number) {
         return new UUID(0, number);
@@ -76,9 +80,10 @@ ProxyScript(FlowLimits flow) { proxy = new ClientProxy(session(1), 5, SizeLimits
     }
 
     PendingWrite renewLock() {
-        PendingWrite renewal = new PendingWrite(new LockAction.Renew("l", 1, TIMEOUT * MILLI), now, 0, TIMEOUT * MILLI, NO_OWNER);
-renewal.renews = true;
-return submit(renewal);
+        PendingWrite renewal =
+                new PendingWrite(new LockAction.Renew("l", 1, TIMEOUT * MILLI), now, 0, TIMEOUT * MILLI, NO_OWNER);
+        renewal.renews = true;
+        return submit(renewal);
     }
 
     PendingWrite poll() {

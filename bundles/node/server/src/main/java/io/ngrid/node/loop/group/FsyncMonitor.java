@@ -26,13 +26,13 @@ final class FsyncMonitor {
     private boolean timing;
     private long ticket;
     private long startNanos;
-private long index;
+    private long index;
 
-/** How long the first follower took to acknowledge the timed write. */
-private long followerNanos;
+    /** How long the first follower took to acknowledge the timed write. */
+    private long followerNanos;
 
-/** The consecutive writes that a follower has made durable much sooner. */
-private int outpacedWrites;
+    /** The consecutive writes that a follower has made durable much sooner. */
+    private int outpacedWrites;
 
     private @Nullable String problem;
 
@@ -47,8 +47,8 @@ private int outpacedWrites;
         if (!timing) {
             timing = true;
             ticket = writeTicket;
-index = lastIndex;
-followerNanos = Long.MAX_VALUE;
+            index = lastIndex;
+            followerNanos = Long.MAX_VALUE;
             startNanos = nowNanos;
         }
     }
@@ -59,13 +59,15 @@ followerNanos = Long.MAX_VALUE;
     }
 
     void acknowledgedByFollower(long upToIndex, long nowNanos) {
-if (timing && upToIndex >= index) { followerNanos = Math.min(followerNanos, nowNanos - startNanos); }
-}
+        if (timing && upToIndex >= index) {
+            followerNanos = Math.min(followerNanos, nowNanos - startNanos);
+        }
+    }
 
-void flushed(long upTo, long nowNanos) {
+    void flushed(long upTo, long nowNanos) {
         if (timing && upTo >= ticket) {
             timing = false;
-outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrites + 1 : 0;
+            outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrites + 1 : 0;
             boolean isSlow = nowNanos - startNanos >= slowNanos;
             slowWrites = isSlow ? slowWrites + 1 : 0;
             slowWritesNanos = isSlow ? slowWritesNanos + nowNanos - startNanos : 0;
@@ -83,9 +85,11 @@ outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrite
     }
 
     /** Whether the followers of this leader take about as long, as under a load that saturates all disks. */
-boolean keepsUpWithFollowers() { return outpacedWrites < MIN_SLOW_WRITES; }
+    boolean keepsUpWithFollowers() {
+        return outpacedWrites < MIN_SLOW_WRITES;
+    }
 
-/** Logs when the disk becomes slow or hangs, and when it recovers. */
+    /** Logs when the disk becomes slow or hangs, and when it recovers. */
     void report(boolean hung) {
         String next = null;
         if (hung) {

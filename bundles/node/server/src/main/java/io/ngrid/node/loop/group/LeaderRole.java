@@ -115,7 +115,8 @@ final class LeaderRole implements LeaderRequests.Log {
     @Override
     public long room() {
         long localLag = context.store().log().stagedBytes(); // the leader's disk counts like any other [R7]
-        return Math.min(replication.core.room(), Math.max(0, NodeSettings.maxUnflushedBytes(context.config()) - localLag));
+        return Math.min(
+                replication.core.room(), Math.max(0, NodeSettings.maxUnflushedBytes(context.config()) - localLag));
     }
 
     @Override

@@ -77,7 +77,9 @@ final class MessageRouter {
             replication.handle(new ReplicationEvent.Requested(from, request));
         } else if (message instanceof ReplicationAck ack) {
             context.rollbacks().onAck(from, ack);
-if (ack.accepted() && state.role != null) { context.fsyncs().acknowledgedByFollower(ack.index(), state.now); }
+            if (ack.accepted() && state.role != null) {
+                context.fsyncs().acknowledgedByFollower(ack.index(), state.now);
+            }
             if (ack.epoch() > state.epoch) {
                 election.handle(new ElectionEvent.EpochSeen(ack.epoch()));
             }

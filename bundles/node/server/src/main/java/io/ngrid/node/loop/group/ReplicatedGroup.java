@@ -178,15 +178,15 @@ public final class ReplicatedGroup {
     }
 
     /** Called while data arrives from a peer whose heartbeats are overdue [E8]. */
-public void contact(Member from, long now) {
-if (!state.degraded && !votes.isWriting() && !rollbacks.rejects(from)) {
-state.now = now;
-state.recordContact(from);
-election.handle(new ElectionEvent.Contact(from));
-}
-}
+    public void contact(Member from, long now) {
+        if (!state.degraded && !votes.isWriting() && !rollbacks.rejects(from)) {
+            state.now = now;
+            state.recordContact(from);
+            election.handle(new ElectionEvent.Contact(from));
+        }
+    }
 
-/** Handles a client request that a proxy sent to this node as the leader. */
+    /** Handles a client request that a proxy sent to this node as the leader. */
     public void request(Member from, Request request, long now) {
         state.now = now;
         state.recordContact(from);

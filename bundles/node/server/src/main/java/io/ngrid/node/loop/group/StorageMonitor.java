@@ -36,9 +36,11 @@ final class StorageMonitor {
     }
 
     /** Whether the only problem of this leader's disk is a latency that its followers have too. */
-boolean isSaturated() { return fsyncs.isSlow() && fsyncs.keepsUpWithFollowers() && shortage().isEmpty() && full().isEmpty(); }
+    boolean isSaturated() {
+        return fsyncs.isSlow() && fsyncs.keepsUpWithFollowers() && shortage().isEmpty() && full().isEmpty();
+    }
 
-DiskHealth health() {
+    DiskHealth health() {
         if (full().isPresent()) {
             return DiskHealth.FULL;
         }

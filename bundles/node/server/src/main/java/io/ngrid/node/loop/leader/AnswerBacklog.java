@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
@@ -49,6 +48,4 @@ final class AnswerBacklog {
     void disconnected(Member node) {
         unsentBytes.remove(node);
     }
-
-    
 }

@@ -21,8 +21,8 @@ final class LeaderRead {
     /** Assigned by {@link LinearizableReads}. */
     long number;
 
-/** The round of confirmation that it waits for. */
-long round;
+    /** The round of confirmation that it waits for. */
+    long round;
 
     /** Whether it has been answered. Sending a response can resume reads that an outer loop has yet to visit. */
     boolean answered;

@@ -212,7 +212,8 @@ public final class LeaderRequests {
         }
     }
 
-    private void completePoll(Member from, Request.Write poll, SessionWrites session, long round) { writes.completePoll(from, poll, session, round, state);
+    private void completePoll(Member from, Request.Write poll, SessionWrites session, long round) {
+        writes.completePoll(from, poll, session, round, state);
     }
 
     private void resumeReads(Member node) {

@@ -36,7 +36,7 @@ final class LinearizableReads {
     private final Map<ReadId, Long> numbers = new HashMap<>();
     private long lastNumber;
     private long lastRequestedNumber;
-private long nextRound;
+    private long nextRound;
     /** Reads that are confirmed on arrival [L4] have negative numbers, so that no round includes them. */
     private long lastConfirmedNumber;
 
@@ -56,7 +56,7 @@ private long nextRound;
     /** Adds a read. It replaces an earlier attempt of the same read. */
     void add(LeaderRead pending) {
         boolean isConfirmed = pending.index >= 0;
-pending.round = nextRound;
+        pending.round = nextRound;
         pending.number = isConfirmed ? --lastConfirmedNumber : ++lastNumber;
         (isConfirmed ? confirmed : unconfirmed).put(pending.number, pending);
         if (pending.request instanceof Request.Read read) {
@@ -69,9 +69,11 @@ pending.round = nextRound;
     }
 
     /** The number of the first round that can confirm a request which arrives now. */
-long nextRound() { return nextRound; }
+    long nextRound() {
+        return nextRound;
+    }
 
-boolean needsConfirmation() {
+    boolean needsConfirmation() {
         return lastNumber > lastRequestedNumber;
     }
 
@@ -79,7 +81,7 @@ boolean needsConfirmation() {
     void requestConfirmation() {
         long first = lastRequestedNumber + 1;
         lastRequestedNumber = lastNumber;
-nextRound++;
+        nextRound++;
         log.confirmReads(first, lastRequestedNumber);
     }
 

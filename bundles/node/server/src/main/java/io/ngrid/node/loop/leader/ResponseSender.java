@@ -145,7 +145,8 @@ final class ResponseSender {
         List<Long> rest = result.elements().subList(from, result.elements().size());
         bodies.read(
                 result.elementQueue(),
-                rest, limits.partBytes(),
+                rest,
+                limits.partBytes(),
                 found -> {
                     if (found.size() < rest.size()) {
                         int next = from + found.size();

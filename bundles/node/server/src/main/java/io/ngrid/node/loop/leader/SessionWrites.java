@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionWrites {
     /** @param round the first round of confirmation that began after it arrived */
-record Held(Member from, Request.Write write, long round) {}
+    record Held(Member from, Request.Write write, long round) {}
 
     /** Writes that follow the poll which is being read. */
     final Deque<Held> held = new ArrayDeque<>();

@@ -1,10 +1,10 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
@@ -194,11 +194,11 @@ final class WriteSequencer {
     }
 
     /**
- * Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1].
- *
- * @param confirmed whether a round that began after the write arrived has confirmed this leader, and the state has its read index
- */
-private void admit(Member from, Request.Write write, SessionWrites session, GridState state, boolean confirmed) {
+     * Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1].
+     *
+     * @param confirmed whether a round that began after the write arrived has confirmed this leader, and the state has its read index
+     */
+    private void admit(Member from, Request.Write write, SessionWrites session, GridState state, boolean confirmed) {
         boolean settled = write.resent() && state.isSettled(write.session(), write.sequence());
         WriteCost cost = WriteCost.of(state, write.action());
         Rejection rejection = check(state, write.action(), cost, settled);
@@ -209,9 +209,12 @@ private void admit(Member from, Request.Write write, SessionWrites session, Grid
                 && looksEmpty(write.action(), state)
                 && !wakes.isEarly(write.wake())
                 && !session.wouldStallHeld(state.appliedIndex())) {
-            if (confirmed && session.isLastProposalApplied(state.appliedIndex())) { answerPoll(from, write, session, state); } else {
-session.reading = true;
-            reads.add(LeaderRead.ofPoll(from, write, session)); }
+            if (confirmed && session.isLastProposalApplied(state.appliedIndex())) {
+                answerPoll(from, write, session, state);
+            } else {
+                session.reading = true;
+                reads.add(LeaderRead.ofPoll(from, write, session));
+            }
         } else {
             propose(from, write, session, cost, state);
         }
@@ -232,13 +235,17 @@ session.reading = true;
             return;
         }
         // The state returns the stored result for any action, except that it filters the result of a receive [S3] [Q9].
-boolean omitsBody = write.resent() && write.action().bytes() > Request.OVERHEAD_BYTES && !(write.action() instanceof DeliveryAction.Leasing) && state.isSettled(write.session(), write.sequence());
-Command command = new Command.Execute(
+        boolean omitsBody = write.resent()
+                && write.action().bytes() > Request.OVERHEAD_BYTES
+                && !(write.action() instanceof DeliveryAction.Leasing)
+                && state.isSettled(write.session(), write.sequence());
+        Command command = new Command.Execute(
                 write.session(),
                 write.sequence(),
                 write.floor(),
                 write.closed(),
-                List.copyOf(session.readEmpty), omitsBody ? Request.Write.PROBE : write.action());
+                List.copyOf(session.readEmpty),
+                omitsBody ? Request.Write.PROBE : write.action());
         wakes.proposed(write.wake(), write.action(), state);
         session.lastProposal = new Proposal(
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
@@ -250,16 +257,16 @@ Command command = new Command.Execute(
     }
 
     /** Finishes a poll that a round has confirmed, and then processes the writes that were held for it. Polls among them share that round. */
-void completePoll(Member from, Request.Write poll, SessionWrites session, long round, GridState state) {
-session.reading = false;
-answerPoll(from, poll, session, state);
-while (!session.reading && !session.held.isEmpty()) {
-SessionWrites.Held next = session.held.remove();
-admit(next.from(), next.write(), session, state, next.round() <= round);
-}
-}
+    void completePoll(Member from, Request.Write poll, SessionWrites session, long round, GridState state) {
+        session.reading = false;
+        answerPoll(from, poll, session, state);
+        while (!session.reading && !session.held.isEmpty()) {
+            SessionWrites.Held next = session.held.remove();
+            admit(next.from(), next.write(), session, state, next.round() <= round);
+        }
+    }
 
-private void answerPoll(Member from, Request.Write poll, SessionWrites session, GridState state) {
+    private void answerPoll(Member from, Request.Write poll, SessionWrites session, GridState state) {
         boolean inOrder = state.sessionOwner(poll.session()) != null
                 && SessionWrites.areSettled(state, poll.session(), session.readUpTo + 1, poll.sequence() - 1);
         Rejection noQuorum = admission.checkQuorum();
@@ -274,7 +281,8 @@ private void answerPoll(Member from, Request.Write poll, SessionWrites session, 
             reject(from, poll, noQuorum);
         } else {
             // An element has arrived, or the state machine must check or close the earlier sequences [S1].
-            propose(from, poll, session, WriteCost.of(state, poll.action()), state); }
+            propose(from, poll, session, WriteCost.of(state, poll.action()), state);
+        }
     }
 
     void applied(GridState state) {

@@ -52,14 +52,16 @@ public final class PeerTracker {
     }
 
     /** Counts other data as a repetition of a peer's last heartbeat, and returns true, if that is older than the interval [E8]. */
-public boolean refresh(Member from, long intervalNanos, long now) {
-Long last = heartbeatNanos.get(from.node());
-boolean overdue = last != null && now - last >= intervalNanos && from.equals(members.get(from.node()));
-if (overdue) { heartbeatNanos.put(from.node(), now); }
-return overdue;
-}
+    public boolean refresh(Member from, long intervalNanos, long now) {
+        Long last = heartbeatNanos.get(from.node());
+        boolean overdue = last != null && now - last >= intervalNanos && from.equals(members.get(from.node()));
+        if (overdue) {
+            heartbeatNanos.put(from.node(), now);
+        }
+        return overdue;
+    }
 
-/** The node's last heartbeat on its current connection, or null. */
+    /** The node's last heartbeat on its current connection, or null. */
     public @Nullable Heartbeat lastHeartbeat(@Nullable NodeId node) {
         return node == null ? null : lastHeartbeats.get(node);
     }

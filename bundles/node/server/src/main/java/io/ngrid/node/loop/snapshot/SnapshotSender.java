@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.snapshot;
 
-import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RateLimiter;
@@ -11,6 +10,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.ReplicationEvent;
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
@@ -194,8 +194,9 @@ public final class SnapshotSender {
             return;
         }
         if (ack.position() != transfer.acked) {
-            transfer.progressNanos = now; }
-transfer.sentNanos = now; // chunks are still arriving, and a resend would queue behind them
+            transfer.progressNanos = now;
+        }
+        transfer.sentNanos = now; // chunks are still arriving, and a resend would queue behind them
         if (ack.position() > transfer.acked) {
             replication.accept(new ReplicationEvent.SnapshotProgressed(from, ack.position() - transfer.acked));
         }
@@ -292,11 +293,12 @@ transfer.sentNanos = now; // chunks are still arriving, and a resend would queue
     }
 
     /** One chunk can take longer than an election timeout on a slow link [E8]. */
-private long resendNanos(Transfer transfer) {
-return Math.max(retryNanos, ReplicationOptions.slowTransferNanos(Math.min(chunkBytes, transfer.sent - transfer.acked)));
-}
+    private long resendNanos(Transfer transfer) {
+        return Math.max(
+                retryNanos, ReplicationOptions.slowTransferNanos(Math.min(chunkBytes, transfer.sent - transfer.acked)));
+    }
 
-/** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
+    /** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
     public long nextNanos() {
         // This runs on every turn, and even an empty stream allocates.
         boolean sending = !transfers.isEmpty() && transfers.values().stream().anyMatch(this::isSending);

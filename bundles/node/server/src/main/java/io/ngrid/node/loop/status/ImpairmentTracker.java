@@ -43,12 +43,15 @@ final class ImpairmentTracker {
     ImpairmentTracker(NGridConfig config, PeerTracker peers) {
         this.config = config;
         this.peers = peers;
-        this.brokenLinks = new LastingCondition(LINK_TIMEOUTS * config.electionTimeout().toNanos(), 0);
+        this.brokenLinks =
+                new LastingCondition(LINK_TIMEOUTS * config.electionTimeout().toNanos(), 0);
     }
 
     Impairments update(ReplicatedGroup group, long renewalDelayNanos, long now) {
-        Map<NodeId, Heartbeat> heartbeats = peers.recentHeartbeats(now, config.electionTimeout().toNanos());
-        List<NodeId> voters = group.configuration().allVoters().stream().map(Member::node).toList();
+        Map<NodeId, Heartbeat> heartbeats =
+                peers.recentHeartbeats(now, config.electionTimeout().toNanos());
+        List<NodeId> voters =
+                group.configuration().allVoters().stream().map(Member::node).toList();
         List<NodeId> awaited = group.progress().stream()
                 .filter(ReplicationView.Progress::awaited)
                 .map(ReplicationView.Progress::node)
@@ -57,18 +60,22 @@ final class ImpairmentTracker {
         return new Impairments(
                 brokenLinks.update(reachedOnlyByPeers(voters, heartbeats), now),
                 throttling.update(awaited, now),
-                NodeSettings.isLagUnlimited(config) ? behind.update(farBehind(group, voters, heartbeats, now), now) : List.of(),
+                NodeSettings.isLagUnlimited(config)
+                        ? behind.update(farBehind(group, voters, heartbeats, now), now)
+                        : List.of(),
                 TimeUnit.NANOSECONDS.toMillis(renewalDelayNanos));
     }
 
     private List<NodeId> reachedOnlyByPeers(List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats) {
         return voters.stream()
                 .filter(voter -> !voter.equals(config.nodeId()) && !heartbeats.containsKey(voter))
-                .filter(voter -> heartbeats.values().stream().anyMatch(peer -> peer.reachable().contains(voter)))
+                .filter(voter -> heartbeats.values().stream()
+                        .anyMatch(peer -> peer.reachable().contains(voter)))
                 .toList();
     }
 
-    private List<NodeId> farBehind(ReplicatedGroup group, List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats, long now) {
+    private List<NodeId> farBehind(
+            ReplicatedGroup group, List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats, long now) {
         long committed = heartbeats.values().stream()
                 .mapToLong(Heartbeat::commitIndex)
                 .reduce(group.replicationView().commitIndex(), Math::max);

@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks, Impairments impairments) {
     private enum Condition {
         UNREACHABLE(" is unreachable", " are unreachable"),
-        BROKEN_LINK(" is unreachable because its link to this node is broken", " are unreachable because their links to this node are broken"),
+        BROKEN_LINK(
+                " is unreachable because its link to this node is broken",
+                " are unreachable because their links to this node are broken"),
         NEW_DISK(" is a learner with a new disk", " are learners with new disks"),
         DEGRADED(" is degraded", " are degraded"),
         IMPAIRED_DISK(" has a full or slow disk", " have full or slow disks"),

@@ -255,21 +255,21 @@ class LeaderRequestsTest {
     }
 
     @Test
-void pollsOfAnEmptyQueueShareTheFirstRoundAfterTheirArrival() {
-LeaderScript leader = LeaderScript.ready();
-leader.raiseLevel();
-leader.writeBatch(1, poll(), poll(), poll());
-leader.write(4, poll());
-leader.write(5, poll());
+    void pollsOfAnEmptyQueueShareTheFirstRoundAfterTheirArrival() {
+        LeaderScript leader = LeaderScript.ready();
+        leader.raiseLevel();
+        leader.writeBatch(1, poll(), poll(), poll());
+        leader.write(4, poll());
+        leader.write(5, poll());
 
-leader.confirm();
-assertThat(leader.responses()).containsExactly(empty(1), empty(2), empty(3));
-leader.confirm();
-assertThat(leader.responses()).containsExactly(empty(4), empty(5));
-assertThat(leader.proposed()).isEmpty();
-}
+        leader.confirm();
+        assertThat(leader.responses()).containsExactly(empty(1), empty(2), empty(3));
+        leader.confirm();
+        assertThat(leader.responses()).containsExactly(empty(4), empty(5));
+        assertThat(leader.proposed()).isEmpty();
+    }
 
-@Test
+    @Test
     void pollOfAnEmptyQueueIsARead() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
