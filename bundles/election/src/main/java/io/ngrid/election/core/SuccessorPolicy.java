@@ -5,6 +5,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.election.Role;
 import io.ngrid.spi.message.Heartbeat;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -138,7 +139,7 @@ final class SuccessorPolicy {
      */
     Set<NodeId> betterConnected(List<PeerLiveness.Voter> live) {
         if (stranded(live).isEmpty()) {
-            return Set.of();
+            return Collections.emptySet();
         }
         List<PeerLiveness.Voter> served =
                 live.stream().filter(voter -> voter.reaches(state.self.node())).toList();
