@@ -92,8 +92,11 @@ public final class AdaptiveWindow {
         if (latencyNanos < baseNanos || mark >= minimalFrom) {
             baseNanos = latencyNanos;
         }
-        long targetNanos = targetNanos();
         long inFlight = completedBytes - mark;
+        if (latencyNanos <= minTargetNanos && limit >= Math.max(initialBytes, 2 * inFlight)) {
+            return; // the common case, in which the limit can neither rise nor fall
+        }
+        long targetNanos = targetNanos();
         long sustainable = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
         // Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
         long next = Math.min(sustainable, Math.max(initialBytes, Math.min(limit + bytes, 2 * inFlight)));

@@ -44,6 +44,7 @@ final class Progress {
     private boolean connected;
     private boolean probeInFlight;
     private boolean windowFull;
+    private boolean diskDegraded;
     private long inFlightBytes;
     private long match;
     private long next;
@@ -95,6 +96,8 @@ final class Progress {
 
     void onDiskStatus(boolean degraded) {
         lag.setDiskDegraded(degraded);
+        diskDegraded = degraded;
+        windowFull = false;
     }
 
     void connected() {
@@ -292,13 +295,16 @@ final class Progress {
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        long room = window.limit() - inFlightBytes;
+        // Entries that wait for a follower's disk do not occupy the link, and it applies them for its local reads and
+        // listeners.
+        long limit = diskDegraded ? local.options.maxInFlightBytes() : window.limit();
+        long room = limit - inFlightBytes;
         if (room <= 0) {
             windowFull = true;
             return;
         }
         // With several requests in a window, the link stays busy while the follower flushes one of them.
-        long batchBytes = Math.max(window.limit(), ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
+        long batchBytes = Math.max(limit, ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
         List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
         long bytes = 0;
         for (LogEntry entry : entries) {

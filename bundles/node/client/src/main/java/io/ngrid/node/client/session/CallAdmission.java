@@ -12,6 +12,7 @@ import io.ngrid.node.state.GatewayClaims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -42,19 +43,22 @@ final class CallAdmission {
     /** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
     private final CallLimiter paced;
 
+    /** Shared by the two limiters of the other calls, so that a call contends only once. */
+    private final ReentrantLock othersLock = new ReentrantLock();
+
     // Guarded by this. They count the calls that may wait, from their admission to their completion.
     private final Map<WaitingCalls.Key, Integer> waiting = new HashMap<>();
     private int allWaiting;
 
     CallAdmission(int maxCalls, long maxBytes, LongSupplier backlogLimit) {
         this.backlogLimit = backlogLimit;
-        paced = new CallLimiter(maxCalls, backlogLimit);
+        paced = new CallLimiter(maxCalls, backlogLimit, othersLock);
         renewing = new CallLimiter(maxCalls, maxBytes / 4);
         extending = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
         settling = new CallLimiter(maxCalls, maxBytes / 4);
         receiving = new CallLimiter(maxCalls, maxBytes / 4);
-        others = new CallLimiter(maxCalls, maxBytes);
+        others = new CallLimiter(maxCalls, () -> maxBytes, othersLock);
     }
 
     /**
@@ -73,16 +77,32 @@ final class CallAdmission {
             CallLimiter limiter = call instanceof PendingWrite write ? limiter(write) : others;
             call.inBacklog = limiter == others;
             if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.MAX_VALUE) {
-                acquire(paced, call, waitNanos, interruptible);
-                call.paced = true;
+                acquirePaced(call, waitNanos, interruptible);
+            } else {
+                acquire(
+                        limiter,
+                        call,
+                        limiter == renewing || limiter == extending ? NO_WAIT : waitNanos,
+                        interruptible);
             }
-            acquire(limiter, call, limiter == renewing || limiter == extending ? NO_WAIT : waitNanos, interruptible);
             call.limiter = limiter;
             admitted = true;
         } finally {
             if (!admitted) {
                 onCompleted(call);
             }
+        }
+    }
+
+    private void acquirePaced(PendingCall<?> call, LongSupplier waitNanos, boolean interruptible)
+            throws InterruptedException {
+        othersLock.lock();
+        try {
+            acquire(paced, call, waitNanos, interruptible);
+            call.paced = true;
+            acquire(others, call, waitNanos, interruptible);
+        } finally {
+            othersLock.unlock();
         }
     }
 
@@ -104,14 +124,25 @@ final class CallAdmission {
 
     /** Returns the capacity of a call that starts to wait. Idempotent. */
     void onWaiting(PendingCall<?> call) {
+        if (!call.paced) {
+            release(call);
+            return;
+        }
+        othersLock.lock();
+        try {
+            release(call);
+            paced.release(call.weight);
+            call.paced = false;
+        } finally {
+            othersLock.unlock();
+        }
+    }
+
+    private static void release(PendingCall<?> call) {
         CallLimiter limiter = call.limiter;
         if (limiter != null) {
             limiter.release(call.weight);
             call.limiter = null;
-        }
-        if (call.paced) {
-            paced.release(call.weight);
-            call.paced = false;
         }
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * in FIFO order within it, so that many callers of one queue delay others by only one call.
  */
 final class CallLimiter {
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock;
     private final Map<String, ArrayDeque<Condition>> waiters = new LinkedHashMap<>();
     private final int maxCalls;
     private final LongSupplier maxBytes;
@@ -20,11 +20,12 @@ final class CallLimiter {
     private long bytes;
 
     CallLimiter(int maxCalls, long maxBytes) {
-        this(maxCalls, () -> maxBytes);
+        this(maxCalls, () -> maxBytes, new ReentrantLock());
     }
 
     /** Blocked threads see a change of the byte limit only when capacity is released. */
-    CallLimiter(int maxCalls, LongSupplier maxBytes) {
+    CallLimiter(int maxCalls, LongSupplier maxBytes, ReentrantLock lock) {
+        this.lock = lock;
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
     }

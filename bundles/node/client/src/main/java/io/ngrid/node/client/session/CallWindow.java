@@ -84,6 +84,7 @@ final class CallWindow {
     boolean isTooLate(PendingCall<?> call, long now) {
         long expected = responseNanos();
         long needed = 2 * expected + Math.min(3 * expected, MAX_JITTER_NANOS);
-        return call.deadline - now < Math.min(needed, call.timeoutNanos - call.timeoutNanos / 10);
+        long left = call.deadline - now;
+        return left < needed && left < call.timeoutNanos - call.timeoutNanos / 10;
     }
 }

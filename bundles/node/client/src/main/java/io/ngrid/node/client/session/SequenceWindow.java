@@ -12,7 +12,7 @@ final class SequenceWindow {
     static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
 
     /** The sequences that only automatic renewals may use [R8]. */
-    static final int RESERVED_OPERATIONS = 32;
+    static final int RESERVED_OPERATIONS = 16;
 
     private final SizeLimits limits;
 

@@ -112,16 +112,16 @@ class ClientProxyTest {
     }
 
     @Test
-    void windowHolds992WritesAndQueuesTheRest() {
+    void windowHolds1008WritesAndQueuesTheRest() {
         script.connected();
-        for (int i = 1; i <= 994; i++) {
+        for (int i = 1; i <= 1010; i++) {
             script.offer("" + i);
         }
-        assertThat(script.sent()).hasSize(992).last().isEqualTo("write 992 floor 1 offer 992");
+        assertThat(script.sent()).hasSize(1008).last().isEqualTo("write 1008 floor 1 offer 1008");
         script.executed(2);
         assertThat(script.sent()).as("the floor has not moved").isEmpty();
         script.executed(1);
-        assertThat(script.sent()).containsExactly("write 993 floor 3 offer 993", "write 994 floor 3 offer 994");
+        assertThat(script.sent()).containsExactly("write 1009 floor 3 offer 1009", "write 1010 floor 3 offer 1010");
     }
 
     @Test
@@ -566,7 +566,7 @@ class ClientProxyTest {
     void sessionExpiryFailsSentWritesAndMovesTheRestToNewSession() {
         script.connected();
         List<CompletableFuture<?>> sent = new ArrayList<>();
-        for (int i = 1; i <= 992; i++) {
+        for (int i = 1; i <= 1008; i++) {
             sent.add(script.offer("" + i));
         }
         CompletableFuture<?> unsent = script.offer("unsent");
@@ -577,7 +577,7 @@ class ClientProxyTest {
         assertThat(script.sent()).containsExactly("open 2 start 5");
         script.respond(new Response.SessionUnknown(session(1), 2));
         script.respond(new Response.Opened(session(2)));
-        assertThat(script.sent()).containsExactly("write 1 floor 1 offer unsent", "read 994 after 1");
+        assertThat(script.sent()).containsExactly("write 1 floor 1 offer unsent", "read 1010 after 1");
         script.executed(1);
         assertThat(unsent).isCompleted();
         assertThat(read).isNotDone();
@@ -601,13 +601,13 @@ class ClientProxyTest {
     @Test
     void readWaitsForTheSequencesOfWritesBeforeIt() {
         script.connected();
-        for (int i = 1; i <= 993; i++) {
+        for (int i = 1; i <= 1009; i++) {
             script.offer("" + i);
         }
         script.size();
-        assertThat(script.sent()).hasSize(992);
+        assertThat(script.sent()).hasSize(1008);
         script.executed(1);
-        assertThat(script.sent()).containsExactly("write 993 floor 2 offer 993", "read 994 after 993");
+        assertThat(script.sent()).containsExactly("write 1009 floor 2 offer 1009", "read 1010 after 1009");
     }
 
     @Test
@@ -664,13 +664,13 @@ class ClientProxyTest {
         for (int i = 0; i <= SequenceWindow.RESERVED_OPERATIONS; i++) {
             var unused = script.renewLock();
         }
-        assertThat(script.sent()).hasSize(32).endsWith("write 1024 floor 1 renew");
+        assertThat(script.sent()).hasSize(16).endsWith("write 1024 floor 1 renew");
 
-        for (int sequence = 1; sequence <= 34; sequence++) {
+        for (int sequence = 1; sequence <= 18; sequence++) {
             script.executed(sequence);
         }
 
-        assertThat(script.sent()).containsExactly("write 1025 floor 2 renew", "write 1026 floor 35 offer 993");
+        assertThat(script.sent()).containsExactly("write 1025 floor 2 renew", "write 1026 floor 19 offer 1009");
     }
 
     @Test
