@@ -71,7 +71,10 @@ class CostTest {
 
     /** Makes all offers from one caller, with the given number in flight. */
     private Cost offers(int inFlight) {
-        GridClient caller = client();
+        return offers(client(), inFlight);
+    }
+
+    private Cost offers(GridClient caller, int inFlight) {
         Cost before = now();
         Deque<CompletableFuture<GridClient.WriteResult>> calls = new ArrayDeque<>();
         for (int i = 0; i < OFFERS; i++) {
@@ -86,7 +89,11 @@ class CostTest {
 
     @Test
     void pipelinedCallsShareEntriesMessagesAndFsyncs() {
-        Cost cost = offers(1_000);
+        GridClient caller = client();
+        // The initial window splits the first burst, and its parts then alternate [R8].
+        assertThat(offers(caller, 1_000).entries()).isLessThanOrEqualTo(50);
+
+        Cost cost = offers(caller, 1_000);
         assertThat(cost.entries()).isLessThanOrEqualTo(25);
         assertThat(cost.messages()).isLessThanOrEqualTo(150);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(450); // most are for checkpoints

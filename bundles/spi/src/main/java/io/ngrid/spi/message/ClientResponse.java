@@ -9,8 +9,6 @@ public record ClientResponse(byte[] body) implements Message {
     /** A send buffer accepts a large response only while it holds less than this of others, because they delay all later messages [R8]. */
     public static final int MAX_BUFFERED_BYTES = 256 << 10;
 
-    private static final int LARGE_BYTES = 4 << 10;
-
     /**
      * Whether a message is a large response.
      *
@@ -18,6 +16,6 @@ public record ClientResponse(byte[] body) implements Message {
      * @return whether {@link #MAX_BUFFERED_BYTES} applies
      */
     public static boolean isLarge(Message message) {
-        return message instanceof ClientResponse response && response.body.length >= LARGE_BYTES;
+        return message instanceof ClientResponse response && response.body.length >= ClientRequest.LARGE_BYTES;
     }
 }
