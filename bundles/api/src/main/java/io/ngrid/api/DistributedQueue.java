@@ -280,7 +280,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * Leases up to {@code max} elements from the head of the queue, waiting up to the given time for the first one.
      * Each delivery is acknowledged individually. An element that has been redelivered many times is delivered alone,
      * so that a poison message that crashes its consumer does not use up the attempts of other elements. The result
-     * ends with the element that brings its encoded size to 32 MiB. After a batch that took more than about a second to
+     * ends with the element that brings its encoded size to 32 MiB. After a batch that took more than about two seconds to
      * arrive, the following ones are smaller.
      *
      * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}

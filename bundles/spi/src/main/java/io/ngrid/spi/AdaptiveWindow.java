@@ -9,11 +9,14 @@ package io.ngrid.spi;
 public final class AdaptiveWindow {
     private static final long QUEUE_NANOS = 100_000_000;
 
+    /** The highest target, in election timeouts. A call on a follower takes two round trips, and waits for up to two fsyncs. */
+    public static final int MAX_TARGET_TIMEOUTS = 2;
+
     /** A connection's window can double this often from its minimum. */
     private static final int DOUBLINGS = 7;
 
     private final long minBytes;
-    private final long initialBytes;
+
     private final long maxBytes;
     private final long minTargetNanos;
     private final long maxTargetNanos;
@@ -28,7 +31,7 @@ public final class AdaptiveWindow {
 
     private AdaptiveWindow(long minBytes, long initialBytes, long maxBytes, long minTargetNanos, long maxTargetNanos) {
         this.minBytes = minBytes;
-        this.initialBytes = initialBytes;
+
         this.maxBytes = maxBytes;
         this.minTargetNanos = minTargetNanos;
         this.maxTargetNanos = maxTargetNanos;
@@ -93,13 +96,13 @@ public final class AdaptiveWindow {
             baseNanos = latencyNanos;
         }
         long inFlight = completedBytes - mark;
-        if (latencyNanos <= minTargetNanos && limit >= Math.max(initialBytes, 2 * inFlight)) {
+        if (latencyNanos <= minTargetNanos && limit >= 2 * inFlight) {
             return; // the common case, in which the limit can neither rise nor fall
         }
         long targetNanos = targetNanos();
         long sustainable = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
         // Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
-        long next = Math.min(sustainable, Math.max(initialBytes, Math.min(limit + bytes, 2 * inFlight)));
+        long next = Math.min(sustainable, Math.min(limit + bytes, 2 * inFlight));
         if (latencyNanos <= targetNanos) {
             next = Math.max(limit, next);
         } else { // the item by which a sender may exceed the limit must not keep it from falling

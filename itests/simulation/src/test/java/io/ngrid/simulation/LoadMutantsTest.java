@@ -67,7 +67,7 @@ class LoadMutantsTest {
                             "205",
                             "admission ignores the drain rate",
                             SESSION + "Backlog.java",
-                            "enabled && hasLeader",
+                            "targetNanos > 0 && hasLeader",
                             "false"),
                     LOAD + "blockedCallersRecoverFromAPause"),
             new MutationCase(

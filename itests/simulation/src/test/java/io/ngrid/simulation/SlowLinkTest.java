@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,10 +26,16 @@ class SlowLinkTest {
     private SimulatedNode leader;
 
     private void start(int size) {
+        start(size, MIB);
+    }
+
+    private void start(int size, long maxLagBytes) {
         cluster = new SimulatedCluster(size, 0, 3, Duration.ofSeconds(1), 32 * MIB, Components.real(), null);
-        cluster.template().replicationLagMax(MIB);
+        cluster.template().replicationLagMax(maxLagBytes);
         for (int i = 0; i < size; i++) {
-            leader = cluster.add(new SimulatedNode.Machine(), 50_000, 1_000_000);
+            SimulatedNode.Machine machine = new SimulatedNode.Machine();
+            machine.segmentBytes = maxLagBytes / 8;
+            leader = cluster.add(machine, 50_000, 1_000_000);
         }
         cluster.startAll();
         cluster.time().runUntil(leader::isLeader, TIMEOUT);
@@ -39,6 +46,12 @@ class SlowLinkTest {
 
     private static CompletableFuture<?> offer(SimulatedNode node, int bytes) {
         return node.client().write(new QueueAction.Offer("orders", List.of(new byte[bytes])), TIMEOUT);
+    }
+
+    private static List<CompletableFuture<?>> backlog(SimulatedNode node, int count) {
+        return Stream.<CompletableFuture<?>>generate(() -> offer(node, 64 << 10))
+                .limit(count)
+                .toList();
     }
 
     private static long epoch(SimulatedNode node) {
@@ -97,6 +110,66 @@ class SlowLinkTest {
         cluster.time().runFor(SECOND);
 
         assertThat(applied(cluster.node(1))).isGreaterThanOrEqualTo(index);
+    }
+
+    @Test
+    void slowDisksAreNotMistakenForASlowLink() {
+        start(3, 64 * MIB);
+        cluster.nodes().forEach(node -> node.machine().setFsyncLatency(SECOND * 6 / 10));
+        List<CompletableFuture<?>> calls = backlog(leader, 60);
+
+        cluster.time().runFor(20 * SECOND);
+
+        assertThat(calls).allMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void followerWithASlowDiskAndASlowLinkGetsItsResponses() {
+        start(3, 64 * MIB);
+        cluster.node(1).machine().setFsyncLatency(SECOND * 7 / 10);
+        link(3, 1).bandwidth.bytesPerSecond = 2 * Bandwidth.MEGABIT;
+        LoadLock lock = new LoadLock(cluster, cluster.node(1), 10 * SECOND);
+        backlog(leader, 120);
+
+        cluster.time().runFor(25 * SECOND);
+
+        assertThat(lock.isHeld()).isTrue();
+        assertThat(Objects.requireNonNull(leader.status())
+                        .activity()
+                        .stability()
+                        .impairments()
+                        .votersBehind())
+                .containsExactly("node-1");
+    }
+
+    @Test
+    void operatorTransfersLeadershipDuringABacklog() {
+        start(3, 64 * MIB);
+        cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
+        cluster.nodes().forEach(node -> backlog(node, 80));
+        cluster.time().runFor(10 * SECOND);
+
+        cluster.await(leader.change(operations ->
+                operations.transferLeadership(cluster.node(2).id()).thenApply(Object::toString)));
+
+        cluster.time().runUntil(cluster.node(2)::isLeader, SECOND);
+    }
+
+    @Test
+    void learnerIsPromotedWhileALargeElementIsInTransit() {
+        start(3, 64 * MIB);
+        cluster.node(1).crash();
+        cluster.node(1).wipe();
+        cluster.node(1).start();
+        cluster.time().runFor(10 * SECOND);
+        cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
+        var unused = offer(leader, 5 * MIB);
+        cluster.time().runFor(SECOND / 2);
+
+        cluster.await(
+                leader.change(operations -> operations.promote(cluster.node(1).id())));
+
+        assertThat(Objects.requireNonNull(cluster.configuration()).voters()).anyMatch(cluster.node(1)::is);
     }
 
     @Test

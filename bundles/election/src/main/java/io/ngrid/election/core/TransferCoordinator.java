@@ -47,7 +47,7 @@ final class TransferCoordinator {
     /** In election timeouts. It is short, because the growing delay of the handback already limits the cost of a flapping link. */
     private static final int LINK_WINDOW_TIMEOUTS = 60;
 
-    /** The election timeouts for which an automatic transfer waits until the writes in flight are committed. */
+    /** The election timeouts for which a transfer waits until the writes in flight are committed. */
     private static final int MAX_DRAIN_TIMEOUTS = 8;
 
     /** [E6] How long leadership stays where an operator has moved it. */
@@ -346,7 +346,13 @@ final class TransferCoordinator {
     }
 
     private void check(List<PeerLiveness.Voter> live) {
-        if (!sent && request == null && state.committedIndex() < state.last().index() && !state.isPast(drainEndNanos)) {
+        if (!sent
+                && !state.isClosing()
+                && state.committedIndex() < state.last().index()
+                && !state.isPast(drainEndNanos)) {
+            if (request != null) {
+                request.postpone(state.now() - startNanos);
+            }
             startNanos = state.now(); // new writes would wait for the earlier ones anyway
         }
         if (state.isPast(deadlineNanos())) {

@@ -20,7 +20,7 @@ final class TransferRequest {
 
     private final @Nullable NodeId target;
     private final long preferBestUntilNanos;
-    private final long deadlineNanos;
+    private long deadlineNanos;
 
     /** Why each voter failed to take over, sorted by node ID. */
     private final Map<NodeId, String> failed = new TreeMap<>();
@@ -39,6 +39,10 @@ final class TransferRequest {
     /** When to re-evaluate even if no heartbeat arrives. */
     long nextNanos(long nowNanos) {
         return Deadlines.isReached(preferBestUntilNanos, nowNanos) ? deadlineNanos : preferBestUntilNanos;
+    }
+
+    void postpone(long nanos) {
+        deadlineNanos += nanos;
     }
 
     long deadlineNanos() {

@@ -146,10 +146,10 @@ final class Leader {
         selector.prefer(node);
     }
 
-    void onDiskStatus(Member from, boolean degraded) {
+    void onDiskStatus(Member from, boolean degraded, long lastIndex) {
         Progress follower = followers.get(from);
         if (follower != null) {
-            follower.onDiskStatus(degraded);
+            follower.onDiskStatus(degraded, lastIndex);
         }
     }
 

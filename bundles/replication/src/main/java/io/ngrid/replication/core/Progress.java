@@ -44,8 +44,12 @@ final class Progress {
     private boolean connected;
     private boolean probeInFlight;
     private boolean windowFull;
-    private boolean diskDegraded;
+
     private long inFlightBytes;
+
+    /** The part of those bytes that waits for an impaired disk. It does not occupy the link, and the follower applies it for its local reads. */
+    private long arrivedBytes;
+
     private long match;
     private long next;
     private long waitingSinceNanos;
@@ -74,7 +78,9 @@ final class Progress {
         this.next = next;
         long maxBytes = local.options.maxInFlightBytes();
         this.window = AdaptiveWindow.ofConnection(
-                Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, maxBytes), maxBytes, local.options.retryNanos());
+                Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, maxBytes),
+                maxBytes,
+                AdaptiveWindow.MAX_TARGET_TIMEOUTS * local.options.retryNanos());
         this.lag = new LagThrottle(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
     }
 
@@ -94,9 +100,12 @@ final class Progress {
         echoedRound = Math.max(echoedRound, round);
     }
 
-    void onDiskStatus(boolean degraded) {
+    void onDiskStatus(boolean degraded, long lastIndex) {
         lag.setDiskDegraded(degraded);
-        diskDegraded = degraded;
+        arrivedBytes = inFlight.stream()
+                .filter(request -> request.lastIndex <= lastIndex)
+                .mapToLong(InFlightRequest::bytes)
+                .sum();
         windowFull = false;
     }
 
@@ -157,6 +166,7 @@ final class Progress {
         while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match) {
             InFlightRequest acked = inFlight.removeFirst();
             inFlightBytes -= acked.bytes;
+            arrivedBytes = Math.max(0, arrivedBytes - acked.bytes);
             window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
             windowFull = false;
         }
@@ -295,16 +305,13 @@ final class Progress {
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        // Entries that wait for a follower's disk do not occupy the link, and it applies them for its local reads and
-        // listeners.
-        long limit = diskDegraded ? local.options.maxInFlightBytes() : window.limit();
-        long room = limit - inFlightBytes;
+        long room = Math.min(window.limit() + arrivedBytes, local.options.maxInFlightBytes()) - inFlightBytes;
         if (room <= 0) {
             windowFull = true;
             return;
         }
         // With several requests in a window, the link stays busy while the follower flushes one of them.
-        long batchBytes = Math.max(limit, ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
+        long batchBytes = Math.max(window.limit(), ReplicationOptions.MIN_IN_FLIGHT_BYTES) / 4;
         List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
         long bytes = 0;
         for (LogEntry entry : entries) {
@@ -383,6 +390,7 @@ final class Progress {
         announceDeadlineNanos = Long.MAX_VALUE;
         inFlight.clear();
         inFlightBytes = 0;
+        arrivedBytes = 0;
     }
 
     private enum Mode {

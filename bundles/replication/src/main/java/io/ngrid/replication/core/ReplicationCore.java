@@ -108,7 +108,7 @@ public final class ReplicationCore implements Replication {
         } else if (event instanceof ReplicationEvent.Echoed echoed) {
             leader.onHeartbeatEcho(echoed.from(), echoed.round());
         } else if (event instanceof ReplicationEvent.DiskReported report) {
-            leader.onDiskStatus(report.from(), report.impaired());
+            leader.onDiskStatus(report.from(), report.impaired(), report.lastIndex());
         } else if (event instanceof ReplicationEvent.BusiestNodeChanged moved) {
             leader.preferFollower(moved.node());
         } else if (event instanceof ReplicationEvent.SnapshotPinned pinned) {

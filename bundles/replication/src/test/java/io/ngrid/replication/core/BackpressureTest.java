@@ -129,13 +129,13 @@ class BackpressureTest {
     void doesNotWaitForVoterWithDegradedDisk() {
         propose(70);
         assertThat(leader.core.room()).isZero();
-        leader.handle(new ReplicationEvent.DiskReported(THREE, true));
+        leader.handle(new ReplicationEvent.DiskReported(THREE, true, 0));
         assertThat(leader.core.room()).isEqualTo(FULL_BUDGET);
         threeAcks(2);
         assertThat(leader.core.room())
                 .as("progress is ignored while the disk is degraded")
                 .isEqualTo(FULL_BUDGET);
-        leader.handle(new ReplicationEvent.DiskReported(THREE, false));
+        leader.handle(new ReplicationEvent.DiskReported(THREE, false, 0));
         threeAcks(1);
         assertThat(three().awaited()).as("healthy disk and new progress").isTrue();
     }

@@ -76,12 +76,13 @@ public sealed interface ReplicationEvent {
     record LeaderCommit(Member from, long epoch, long commitIndex, long releaseIndex) implements ReplicationEvent {}
 
     /**
-     * Leader only: a heartbeat has reported a change in a node's disk health.
+     * Leader only: a heartbeat has reported an impaired disk, or its recovery.
      *
      * @param from the sender
      * @param impaired whether the disk is full, slow or hung [D3]
+     * @param lastIndex the end of its log, including the entries that are not durable
      */
-    record DiskReported(Member from, boolean impaired) implements ReplicationEvent {}
+    record DiskReported(Member from, boolean impaired, long lastIndex) implements ReplicationEvent {}
 
     /**
      * Leader only: a different node now submits most of the writes [R5].

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param brokenLinks the voters that are unreachable from the node, although one of its peers reaches them
  * @param throttlingVoters on the leader, the voters that writes wait for [R7]
- * @param votersBehind the voters that are too far behind to add fault tolerance, if writes do not wait for them [M9]
+ * @param votersBehind the voters that are too far behind to add fault tolerance [M9]
  * @param renewalDelayMillis the longest time that an automatic renewal of a lease has recently taken or been waiting; 0 if there was none
  * @since 1.10
  */

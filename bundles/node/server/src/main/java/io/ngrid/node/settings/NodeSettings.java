@@ -209,8 +209,8 @@ public final class NodeSettings {
                             .configKey()
                             .described("When this node's asynchronous calls block. With `fixed`, they block only at"
                                     + " 65,536 pending calls or 64 MiB, so an overload can make them time out. With"
-                                    + " `adaptive`, they also block once the pending calls need a third of"
-                                    + " `operation.timeout` to complete."),
+                                    + " `adaptive`, they also block once calls wait for a twentieth of"
+                                    + " `operation.timeout` before they are sent."),
                     ConfigKey.of("replication.lag.max", LAG, Builder::replicationLagMax)
                             .byDefault(DEFAULTS.replicationLagMax())
                             .within("64K to 1T, or `unlimited`")

@@ -7,13 +7,18 @@ final class Backlog {
     /** Seven nodes with ports of 10 Mbit/s replicate this within half of the default timeout. */
     private static final long INITIAL_BYTES = 1 << 20;
 
+    /** After this time without a late call, a burst of the initial size is admitted again. */
+    private static final long RECOVERY_NANOS = 10_000_000_000L;
+
     private final AdaptiveWindow window;
-    private final boolean enabled;
+    private final long targetNanos;
+    private long lastLateNanos;
+    private boolean congested;
     private volatile long limit = Long.MAX_VALUE;
 
     Backlog(FlowLimits flow) {
         window = AdaptiveWindow.withTarget(INITIAL_BYTES, flow.backlogNanos());
-        enabled = flow.backlogNanos() > 0;
+        targetNanos = flow.backlogNanos();
     }
 
     /** The time for which a caller was blocked does not count, because a lower limit would not shorten it. */
@@ -23,14 +28,23 @@ final class Backlog {
     }
 
     void onSucceeded(PendingCall<?> call, long now) {
-        if (call.inBacklog && !(call instanceof PendingWrite write && write.waitedBefore)) {
-            window.onCompleted(call.weight, call.backlogMark, now - call.submittedNanos);
+        if (targetNanos == 0 || !call.inBacklog || (call instanceof PendingWrite write && write.waitedBefore)) {
+            return;
         }
+        if (call.sentNanos - call.submittedNanos > targetNanos) {
+            congested = true;
+            lastLateNanos = now;
+        }
+        congested &= now - lastLateNanos < RECOVERY_NANOS;
+        // The target is in addition to the time in flight, which a shorter backlog would not reduce.
+        double lateness = (double) (now - call.submittedNanos) / (now - call.sentNanos + targetNanos);
+        window.onCompleted(call.weight, call.backlogMark, (long) (lateness * targetNanos));
     }
 
     /** Without a leader there is no rate, and an application that is starting must not be blocked. */
     void publish(boolean hasLeader) {
-        long next = enabled && hasLeader ? window.limit() : Long.MAX_VALUE;
+        long next =
+                targetNanos > 0 && hasLeader ? Math.max(window.limit(), congested ? 0 : INITIAL_BYTES) : Long.MAX_VALUE;
         if (limit != next) {
             limit = next;
         }

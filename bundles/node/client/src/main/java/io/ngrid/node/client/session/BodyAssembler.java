@@ -29,6 +29,10 @@ final class BodyAssembler {
         return count;
     }
 
+    boolean hasBegun() {
+        return !bodies.isEmpty();
+    }
+
     void add(int from, List<byte[]> more) {
         if (from <= bodies.size()) {
             List<byte[]> merged = new ArrayList<>(bodies.subList(0, from));

@@ -52,13 +52,13 @@ final class CallAdmission {
 
     CallAdmission(int maxCalls, long maxBytes, LongSupplier backlogLimit) {
         this.backlogLimit = backlogLimit;
-        paced = new CallLimiter(maxCalls, backlogLimit, othersLock);
+        paced = new CallLimiter(maxCalls, backlogLimit, true, othersLock);
         renewing = new CallLimiter(maxCalls, maxBytes / 4);
         extending = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
         settling = new CallLimiter(maxCalls, maxBytes / 4);
         receiving = new CallLimiter(maxCalls, maxBytes / 4);
-        others = new CallLimiter(maxCalls, () -> maxBytes, othersLock);
+        others = new CallLimiter(maxCalls, () -> maxBytes, false, othersLock);
     }
 
     /**

@@ -16,15 +16,17 @@ final class CallLimiter {
     private final Map<String, ArrayDeque<Condition>> waiters = new LinkedHashMap<>();
     private final int maxCalls;
     private final LongSupplier maxBytes;
+    private final boolean lastMayExceed;
     private int calls;
     private long bytes;
 
     CallLimiter(int maxCalls, long maxBytes) {
-        this(maxCalls, () -> maxBytes, new ReentrantLock());
+        this(maxCalls, () -> maxBytes, false, new ReentrantLock());
     }
 
     /** Blocked threads see a change of the byte limit only when capacity is released. */
-    CallLimiter(int maxCalls, LongSupplier maxBytes, ReentrantLock lock) {
+    CallLimiter(int maxCalls, LongSupplier maxBytes, boolean lastMayExceed, ReentrantLock lock) {
+        this.lastMayExceed = lastMayExceed;
         this.lock = lock;
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
@@ -131,7 +133,7 @@ final class CallLimiter {
     }
 
     private boolean hasCapacity(long size) {
-        return calls == 0 || (calls < maxCalls && bytes + size <= maxBytes.getAsLong());
+        return calls == 0 || (calls < maxCalls && bytes + (lastMayExceed ? 1 : size) <= maxBytes.getAsLong());
     }
 
     private void add(long size) {

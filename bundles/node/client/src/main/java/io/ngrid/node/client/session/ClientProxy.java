@@ -579,6 +579,9 @@ public final class ClientProxy {
             PendingWrite write = writes.first();
             PendingRead read = reads.first();
             if (read != null && (write == null || read.arrival < write.arrival)) {
+                if (reads.flow.room() <= 0) {
+                    return; // later writes wait too, or the read would see them
+                }
                 sendOrFail(read);
             } else if (write != null && write.isDone()) {
                 discardCancelled(write);

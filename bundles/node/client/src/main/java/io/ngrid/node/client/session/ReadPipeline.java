@@ -55,9 +55,7 @@ final class ReadPipeline {
 
     /** Whether another read may be sent. One that exceeds the byte limit is sent alone. */
     private boolean admits(PendingRead read) {
-        return inFlight.size() < MAX_IN_FLIGHT
-                && flow.room() > 0
-                && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
+        return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= maxBytes);
     }
 
     int queuedCount() {

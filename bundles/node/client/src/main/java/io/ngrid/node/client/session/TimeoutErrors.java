@@ -34,8 +34,9 @@ final class TimeoutErrors {
         PendingWrite oldest = window.get(window.floor());
         return oldest != null && oldest.rejection != null
                 ? oldest.rejection.toException()
-                : new OverloadedException("not executed: " + window.size()
-                        + " operations of this node are waiting for the leader's response");
+                : new OverloadedException(
+                        "not executed: " + window.size()
+                                + " operations of this node are waiting for the leader's response. Make fewer or smaller calls, or raise operation.timeout");
     }
 
     /** For a call that has waited in a backlog for most of its timeout. */
@@ -59,7 +60,10 @@ final class TimeoutErrors {
                         ? "outcome unknown: sent, but the leader was lost before it answered; "
                                 + connection.noLeaderReason()
                         : "outcome unknown: " + connection.leader() + " did not answer within "
-                                + timeLeft(write.timeoutNanos));
+                                + timeLeft(write.timeoutNanos)
+                                + (write.parts.hasBegun()
+                                        ? "; its elements were still arriving, so ask for fewer at a time"
+                                        : ""));
     }
 
     /** A read has no effect, so only the cause matters. */

@@ -46,20 +46,28 @@ class FlowControlTest {
     void callsThatWouldTimeOutInFlightAreNotSent() {
         List<PendingWrite> calls = offers(10);
 
-        for (int sequence = 1; sequence <= 4; sequence++) {
-            script.advanceMillis(1_500);
+        for (int sequence = 1; sequence <= 3; sequence++) {
+            script.advanceMillis(2_100);
             script.executed(sequence);
         }
-        script.advanceMillis(1_500);
-        script.executed(5);
 
-        assertThat(script.sent()).hasSize(5);
-        assertThat(calls.subList(5, 10))
+        assertThat(script.sent()).hasSize(3);
+        assertThat(calls.subList(3, 10))
                 .allSatisfy(call -> assertThat(errorOf(call))
                         .isInstanceOf(OverloadedException.class)
-                        .hasMessageContaining("waited 7500 ms"));
+                        .hasMessageContaining("waited 6300 ms"));
         script.offer("new");
-        assertThat(script.sent()).containsExactly("write 6 floor 6 offer new");
+        assertThat(script.sent()).containsExactly("write 4 floor 4 offer new");
+    }
+
+    @Test
+    void writeDoesNotOvertakeReadsThatWaitForTheirWindow() {
+        List<PendingRead> reads = Stream.generate(script::size).limit(200).toList();
+
+        PendingWrite write = script.offer("later");
+
+        assertThat(reads).anyMatch(read -> !read.sent);
+        assertThat(write.isInFlight()).isFalse();
     }
 
     @Test
@@ -107,9 +115,9 @@ class FlowControlTest {
         script.respond(new Response.Part(ProxyScript.session(1), 1, 0, Collections.nCopies(160, new byte[1])));
         script.advanceMillis(TIMEOUT);
 
-        assertThat(script.receive(receive).request()).hasFieldOrPropertyWithValue("max", 20);
-        script.received(2, LongStream.rangeClosed(1, 20).toArray());
         assertThat(script.receive(receive).request()).hasFieldOrPropertyWithValue("max", 40);
+        script.received(2, LongStream.rangeClosed(1, 40).toArray());
+        assertThat(script.receive(receive).request()).hasFieldOrPropertyWithValue("max", 80);
     }
 
     @Test

@@ -80,7 +80,8 @@ final class LeaderRole implements LeaderRequests.Log {
             impairedDisks.add(from);
         }
         if (impaired || impairedDisks.remove(from)) {
-            replication.handle(new ReplicationEvent.DiskReported(from, impaired));
+            replication.handle(new ReplicationEvent.DiskReported(
+                    from, impaired, heartbeat.last().index()));
         }
     }
 

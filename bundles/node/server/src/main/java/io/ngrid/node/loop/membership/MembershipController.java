@@ -172,7 +172,11 @@ public final class MembershipController {
         for (ReplicationView.Progress progress : group.progress()) {
             if (progress.member().equals(learner) && progress.connected()) {
                 long matchIndex = Math.max(progress.matchIndex(), group.log().firstIndex() - 1);
-                long bytes = group.log().bytesAfter(matchIndex);
+                // The voters may lack the uncommitted entries too.
+                long bytes = Math.max(
+                        0,
+                        group.log().bytesAfter(matchIndex)
+                                - group.log().bytesAfter(group.replicationView().commitIndex()));
                 boolean hasCaughtUp =
                         progress.matchIndex() >= group.replicationView().noOpIndex()
                                 && bytes <= MAX_PROMOTION_LAG_BYTES;

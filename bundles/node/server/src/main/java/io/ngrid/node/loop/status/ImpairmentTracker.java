@@ -34,7 +34,7 @@ final class ImpairmentTracker {
     private final PeerTracker peers;
     private final LastingCondition brokenLinks;
     private final LastingCondition throttling = new LastingCondition(THROTTLE_ONSET_NANOS, LAG_GAP_NANOS);
-    private final LastingCondition behind = new LastingCondition(0, LAG_GAP_NANOS);
+    private final LastingCondition behind;
     private final Deque<Commit> recentCommits = new ArrayDeque<>();
 
     /** The cluster's commit index {@link #BEHIND_NANOS} ago. */
@@ -43,6 +43,8 @@ final class ImpairmentTracker {
     ImpairmentTracker(NGridConfig config, PeerTracker peers) {
         this.config = config;
         this.peers = peers;
+        // A limited lag is small, and a voter that returns normally catches up before an operator could react.
+        this.behind = new LastingCondition(NodeSettings.isLagUnlimited(config) ? 0 : BEHIND_NANOS, LAG_GAP_NANOS);
         this.brokenLinks =
                 new LastingCondition(LINK_TIMEOUTS * config.electionTimeout().toNanos(), 0);
     }
@@ -60,9 +62,7 @@ final class ImpairmentTracker {
         return new Impairments(
                 brokenLinks.update(reachedOnlyByPeers(voters, heartbeats), now),
                 throttling.update(awaited, now),
-                NodeSettings.isLagUnlimited(config)
-                        ? behind.update(farBehind(group, voters, heartbeats, now), now)
-                        : List.of(),
+                behind.update(farBehind(group, voters, heartbeats, now), now),
                 TimeUnit.NANOSECONDS.toMillis(renewalDelayNanos));
     }
 
