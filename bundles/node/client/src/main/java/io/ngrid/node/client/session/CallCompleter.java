@@ -172,7 +172,10 @@ final class CallCompleter {
         }
     }
 
-    long nextDueNanos(long limit) {
+    /** Keeps all orphans while the elements of one are arriving, because those of the others follow on the same link. */
+void onElements(PendingWrite write, long now) { if (write.orphaned) { renewOrphans(now); } }
+
+long nextDueNanos(long limit) {
         return deadlines.nextDueNanos(limit);
     }
 

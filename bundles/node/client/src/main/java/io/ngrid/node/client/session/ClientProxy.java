@@ -343,6 +343,7 @@ public final class ClientProxy {
             PendingWrite write = writes.inFlight(part.session(), part.sequence());
             if (write != null) {
                 write.parts.add(part.from(), part.bodies());
+completer.onElements(write, now);
                 writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.ReadEmpty empty) {
@@ -438,6 +439,7 @@ public final class ClientProxy {
             return;
         }
         writes.onExecuted(write, bodies, now);
+completer.onElements(write, now);
         int kept = write.parts.keptCount(bodies);
         if (kept < bodies.size()
                 && write.action instanceof DeliveryAction.Leasing receive

@@ -71,6 +71,21 @@ class FlowControlTest {
     }
 
     @Test
+void pollsThatTimedOutStayOpenWhileTheirElementsArrive() {
+script.poll();
+script.poll();
+for (int part = 0; part < 10; part++) {
+script.advanceMillis(30_000);
+script.respond(new Response.Part(ProxyScript.session(1), 1, part, List.of(new byte[1])));
+}
+script.sent();
+
+script.offer("a");
+
+assertThat(script.sent()).containsExactly("write 3 floor 1 offer a");
+}
+
+@Test
     void singleStallFailsNoQueuedCall() {
         List<PendingWrite> calls = offers(10);
 
