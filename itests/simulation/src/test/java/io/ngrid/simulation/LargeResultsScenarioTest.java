@@ -38,7 +38,7 @@ class LargeResultsScenarioTest extends ThreeNodeFixture {
                 .toList();
         cluster.await(burst.get(0));
         cluster.await(
-                client.write(new LockAction.Renew("l", ((Result.Locked) locked).token(), 15 * SECOND), 20 * SECOND));
+                client.renew(new LockAction.Renew("l", ((Result.Locked) locked).token(), 15 * SECOND), 20 * SECOND));
 
         assertThat(burst).filteredOn(CompletableFuture::isDone).hasSizeLessThan(20);
         assertThat(burst)

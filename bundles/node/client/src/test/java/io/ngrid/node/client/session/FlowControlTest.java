@@ -81,6 +81,7 @@ script.respond(new Response.Part(ProxyScript.session(1), 1, part, List.of(new by
 script.sent();
 
 script.offer("a");
+script.release();
 
 assertThat(script.sent()).containsExactly("write 3 floor 1 offer a");
 }

@@ -235,8 +235,7 @@ final class WriteSequencer {
             return;
         }
         // The state returns the stored result for any action, except that it filters the result of a receive [S3] [Q9].
-        boolean omitsBody = write.resent()
-                && write.action().bytes() > Request.OVERHEAD_BYTES
+        boolean omitsBody = write.action().bytes() > Request.OVERHEAD_BYTES
                 && !(write.action() instanceof DeliveryAction.Leasing)
                 && state.isSettled(write.session(), write.sequence());
         Command command = new Command.Execute(
