@@ -204,9 +204,8 @@ final class ElectionState {
                         .anyMatch(other -> other.healthy() && !other.full() && !other.forfeits());
     }
 
-    /** [D3] Whether this leader should transfer leadership to a voter with a healthy disk. */
-    boolean yieldsToHealthierDisk() {
-        return full && !saturated;
+    /** [D3] Whether this leader's disk is only slow, and no follower's disk is faster. */
+boolean isSaturated() { return saturated;
     }
 
     void diskChanged(boolean isFull, boolean nowHangs, boolean isSaturated) {

@@ -244,7 +244,7 @@ final class TransferCoordinator {
         long delay = linkAttempts.delayNanos(LINK_TIMEOUTS * state.timeoutNanos, MAX_URGENT_DOUBLINGS, state.now());
         return live.stream()
                 .filter(voter -> readySince.containsKey(voter.node())
-                        && !voter.heartbeat().reportsImpairedDisk())
+                        && (!voter.heartbeat().reportsImpairedDisk() || state.isSaturated()))
                 .filter(voter -> state.isPast(betterConnectedSince.getOrDefault(voter.node(), state.now()) + delay))
                 .max(Comparator.comparing(
                                 (PeerLiveness.Voter voter) -> !voter.heartbeat().full())
@@ -263,7 +263,7 @@ final class TransferCoordinator {
                 .filter(voter -> readySince.containsKey(voter.node()))
                 .toList();
         boolean belowQuorum = isQuorumLossSettled();
-        if (belowQuorum || state.yieldsToHealthierDisk()) { // [E5], [D3]
+        if (belowQuorum || (state.isFull() && !state.isSaturated())) { // [E5], [D3]
             NodeId writable = ready.stream()
                     .filter(voter -> successors.hasWriteQuorum(voter, live))
                     .filter(voter -> belowQuorum || !voter.heartbeat().full())
