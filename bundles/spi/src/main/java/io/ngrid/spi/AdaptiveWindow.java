@@ -111,6 +111,15 @@ public final class AdaptiveWindow {
         limit = Math.max(minBytes, Math.min(next, maxBytes));
     }
 
+    /**
+     * Counts an item whose latency is meaningless towards the rate that later items measure.
+     *
+     * @param bytes its size
+     */
+    public void onUnmeasured(long bytes) {
+        completedBytes += bytes;
+    }
+
     /** The highest target falls as the window grows, so that senders that share a queue converge to equal windows. */
     private long targetNanos() {
         int doublings = Math.min(DOUBLINGS, Long.numberOfLeadingZeros(minBytes) - Long.numberOfLeadingZeros(limit));

@@ -71,12 +71,24 @@ class LoadTest {
     }
 
     @Test
-@Tag("full")
-void strandedVoterIsServedAlthoughAllDisksAreSaturated() {
-run(new LoadPlan(910_236, 3, 3, Calls.OFFERS, 1 << 20, Bandwidth.UNLIMITED, 2 << 20, MILLI, MILLI, 10, false, Disturbance.ONE_LINK_BREAKS));
-}
+    @Tag("full")
+    void strandedVoterIsServedAlthoughAllDisksAreSaturated() {
+        run(new LoadPlan(
+                910_236,
+                3,
+                3,
+                Calls.OFFERS,
+                1 << 20,
+                Bandwidth.UNLIMITED,
+                2 << 20,
+                MILLI,
+                MILLI,
+                10,
+                false,
+                Disturbance.ONE_LINK_BREAKS));
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @EnumSource
     @Tag("full")
     void sevenNodesRecover(Disturbance disturbance) {

@@ -56,12 +56,12 @@ public final class ElectionCore implements Election {
     @Override
     public List<ElectionEffect> handle(ElectionEvent event, long nowNanos) {
         state.begin(nowNanos);
-boolean isInput = event instanceof ElectionEvent.Received || event instanceof ElectionEvent.Contact;
-if (isInput && state.role() == Role.LEADER && state.isPast(nextTickNanos + state.heartbeatNanos)) {
-// [E8] After a pause, data from the socket buffers must not hide that the quorum has lapsed.
-leaderRole.tick();
-state.emitFollow();
-}
+        boolean isInput = event instanceof ElectionEvent.Received || event instanceof ElectionEvent.Contact;
+        if (isInput && state.role() == Role.LEADER && state.isPast(nextTickNanos + state.heartbeatNanos)) {
+            // [E8] After a pause, data from the socket buffers must not hide that the quorum has lapsed.
+            leaderRole.tick();
+            state.emitFollow();
+        }
         if (dispatch(event) || Deadlines.isReached(nextTickNanos, nowNanos)) {
             tick();
             nextTickNanos = nextTick();

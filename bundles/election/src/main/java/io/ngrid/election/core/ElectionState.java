@@ -205,7 +205,8 @@ final class ElectionState {
     }
 
     /** [D3] Whether this leader's disk is only slow, and no follower's disk is faster. */
-boolean isSaturated() { return saturated;
+    boolean isSaturated() {
+        return saturated;
     }
 
     void diskChanged(boolean isFull, boolean nowHangs, boolean isSaturated) {

@@ -52,17 +52,17 @@ class ContactTest {
     }
 
     /** Its callers have had an outage, and only a new epoch gives their leases the grace period [Q8]. */
-@Test
-void pausedLeaderStepsDownDespiteBufferedHeartbeats() {
-node.becomeLeader().receive(CoreFixture.echo(6, 0, 6), member(1));
+    @Test
+    void pausedLeaderStepsDownDespiteBufferedHeartbeats() {
+        node.becomeLeader().receive(CoreFixture.echo(6, 0, 6), member(1));
 
-node.now += 7 * TIMEOUT;
-node.receive(CoreFixture.echo(6, 0, 6), member(1));
+        node.now += 7 * TIMEOUT;
+        node.receive(CoreFixture.echo(6, 0, 6), member(1));
 
-assertThat(node.core.view().leader()).isNull();
-}
+        assertThat(node.core.view().leader()).isNull();
+    }
 
-@Test
+    @Test
     void leaderDoesNotCountAVoterThatHasLostIt() {
         node.becomeLeader().receive(CoreFixture.leaderlessHeartbeat(1, 6, CoreFixture.LOG), member(1));
 

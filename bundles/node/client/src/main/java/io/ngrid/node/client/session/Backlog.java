@@ -14,6 +14,7 @@ final class Backlog {
     private final long targetNanos;
     private long lastLateNanos;
     private boolean congested;
+    private long lastIdOfOutage;
     private volatile long limit = Long.MAX_VALUE;
 
     Backlog(FlowLimits flow) {
@@ -27,8 +28,17 @@ final class Backlog {
         call.submittedNanos = now;
     }
 
+    /** The calls up to an ID may have waited for a leader or a session, which says nothing about the drain rate. */
+    void onOutageEnded(long lastId) {
+        lastIdOfOutage = lastId;
+    }
+
     void onSucceeded(PendingCall<?> call, long now) {
         if (targetNanos == 0 || !call.inBacklog || (call instanceof PendingWrite write && write.waitedBefore)) {
+            return;
+        }
+        if (call.id <= lastIdOfOutage) {
+            window.onUnmeasured(call.weight);
             return;
         }
         if (call.sentNanos - call.submittedNanos > targetNanos) {

@@ -38,8 +38,8 @@ final class CallAdmission {
     /** The renewals of deliveries are numerous, and must not use up the limit of the others. */
     private final CallLimiter extending;
 
-/** Polled elements that become dead letters are in memory already, and refusing them would lose their only copy. */
-private final CallLimiter unlimited = new CallLimiter(Integer.MAX_VALUE, Long.MAX_VALUE);
+    /** Polled elements that become dead letters are in memory already, and refusing them would lose their only copy. */
+    private final CallLimiter unlimited = new CallLimiter(Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private final LongSupplier backlogLimit;
 
@@ -180,8 +180,10 @@ private final CallLimiter unlimited = new CallLimiter(Integer.MAX_VALUE, Long.MA
         if (write.renews) {
             return action instanceof DeliveryAction.Extend ? extending : renewing;
         }
-        if (action instanceof DeliveryAction.AddDeadLetters) { return unlimited; }
-if (write.turnOnly || write.consumes()) {
+        if (action instanceof DeliveryAction.AddDeadLetters) {
+            return unlimited;
+        }
+        if (write.turnOnly || write.consumes()) {
             return receiving;
         }
         boolean settles = action instanceof DeliveryAction.Settling

@@ -173,9 +173,13 @@ final class CallCompleter {
     }
 
     /** Keeps all orphans while the elements of one are arriving, because those of the others follow on the same link. */
-void onElements(PendingWrite write, long now) { if (write.orphaned) { renewOrphans(now); } }
+    void onElements(PendingWrite write, long now) {
+        if (write.orphaned) {
+            renewOrphans(now);
+        }
+    }
 
-long nextDueNanos(long limit) {
+    long nextDueNanos(long limit) {
         return deadlines.nextDueNanos(limit);
     }
 

@@ -85,6 +85,8 @@ final class CallWindow {
         long expected = responseNanos();
         long needed = 2 * expected + Math.min(3 * expected, MAX_JITTER_NANOS);
         long left = call.deadline - now;
-        return left < needed && left < Math.max(call.timeoutNanos / 2, expected + expected / 4) && left < call.timeoutNanos - call.timeoutNanos / 10;
+        return left < needed
+                && left < Math.max(call.timeoutNanos / 2, expected + expected / 4)
+                && left < call.timeoutNanos - call.timeoutNanos / 10;
     }
 }

@@ -220,6 +220,7 @@ public final class ClientProxy {
             return;
         }
         completer.renewOrphans(now);
+        completer.backlog.onOutageEnded(lastId);
         handshake.send(writes.session(), now);
         // Writes are sent only in an open session, because after a lost Open the leader would not know their
         // session.
@@ -330,6 +331,7 @@ public final class ClientProxy {
         if (response instanceof Response.Opened opened) {
             if (opened.session().equals(writes.session())) {
                 handshake.onOpened();
+                completer.backlog.onOutageEnded(lastId);
             }
         } else if (response instanceof Response.Executed executed) {
             completer.releasesFor(executed, now).forEach(release -> submit(release, now));
@@ -343,7 +345,7 @@ public final class ClientProxy {
             PendingWrite write = writes.inFlight(part.session(), part.sequence());
             if (write != null) {
                 write.parts.add(part.from(), part.bodies());
-completer.onElements(write, now);
+                completer.onElements(write, now);
                 writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.ReadEmpty empty) {
@@ -439,7 +441,7 @@ completer.onElements(write, now);
             return;
         }
         writes.onExecuted(write, bodies, now);
-completer.onElements(write, now);
+        completer.onElements(write, now);
         int kept = write.parts.keptCount(bodies);
         if (kept < bodies.size()
                 && write.action instanceof DeliveryAction.Leasing receive

@@ -141,14 +141,15 @@ class EventLoopClientTest {
     }
 
     @Test
-void polledElementsBecomeDeadLettersDespiteAFullBacklog() {
-EventLoopClient client = limitedClient(1, 1_000);
-assertThat(client.write(offer(1_000), 0)).isNotDone();
+    void polledElementsBecomeDeadLettersDespiteAFullBacklog() {
+        EventLoopClient client = limitedClient(1, 1_000);
+        assertThat(client.write(offer(1_000), 0)).isNotDone();
 
-assertThat(client.write(new DeliveryAction.AddDeadLetters("q", List.of(new byte[2_000]), "late"), 0)).isNotDone();
-}
+        assertThat(client.write(new DeliveryAction.AddDeadLetters("q", List.of(new byte[2_000]), "late"), 0))
+                .isNotDone();
+    }
 
-@Test
+    @Test
     void backlogLimitBlocksWhileAQueueIsCreated() throws InterruptedException {
         inbox.backlogLimit = 1_000;
         ClusterCalls calls = new ClusterCalls(

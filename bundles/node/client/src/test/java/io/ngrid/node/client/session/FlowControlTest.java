@@ -71,22 +71,34 @@ class FlowControlTest {
     }
 
     @Test
-void pollsThatTimedOutStayOpenWhileTheirElementsArrive() {
-script.poll();
-script.poll();
-for (int part = 0; part < 10; part++) {
-script.advanceMillis(30_000);
-script.respond(new Response.Part(ProxyScript.session(1), 1, part, List.of(new byte[1])));
-}
-script.sent();
+    void pollsThatTimedOutStayOpenWhileTheirElementsArrive() {
+        script.poll();
+        script.poll();
+        for (int part = 0; part < 10; part++) {
+            script.advanceMillis(30_000);
+            script.respond(new Response.Part(ProxyScript.session(1), 1, part, List.of(new byte[1])));
+        }
+        script.sent();
 
-script.offer("a");
-script.release();
+        script.offer("a");
+        script.release();
 
-assertThat(script.sent()).containsExactly("write 3 floor 1 offer a");
-}
+        assertThat(script.sent()).containsExactly("write 3 floor 1 offer a");
+    }
 
-@Test
+    @Test
+    void waitingForALeaderIsNotMistakenForABacklog() {
+        script.noLeader("an election is running");
+        script.offer("a").inBacklog = true;
+        script.advanceMillis(3_000);
+
+        script.leader("n2");
+        script.executed(1);
+
+        assertThat(script.proxy.backlogLimit()).isEqualTo(MIB);
+    }
+
+    @Test
     void singleStallFailsNoQueuedCall() {
         List<PendingWrite> calls = offers(10);
 
