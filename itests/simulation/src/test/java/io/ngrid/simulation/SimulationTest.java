@@ -87,6 +87,12 @@ class SimulationTest {
         assertThat(missing).isEmpty();
     }
 
+    @Test
+    @Tag("slow")
+    void seedsWithSlowPortsPass() throws InterruptedException {
+        assertThat(Simulate.run("--seeds", "900009-900012")).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--seeds 5-4", "--seeds 1-0", "--seed 1 --minutes 0"})
     void rejectsEmptySeedRange(String arguments) {
