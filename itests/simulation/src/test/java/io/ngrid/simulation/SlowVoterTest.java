@@ -90,6 +90,7 @@ class SlowVoterTest {
         assertThat(lags).as("lag in entries").allMatch(lag -> lag <= MAX_LAG_ENTRIES);
         assertThat(done).as("throughput that the slow disk allows").isGreaterThan(8 * MAX_LAG_BYTES / BODY);
         slow.machine().setFsyncLatency(MILLI / 10);
+        cluster.awaitDisks(List.of(slow)); // a write that has begun keeps its slow fsyncs
         cluster.time().runFor(SimulatedCluster.SECOND);
         assertThat(lag()).isZero();
         assertThat(cluster.monitor().logs.installs()).as("snapshots").isZero();
