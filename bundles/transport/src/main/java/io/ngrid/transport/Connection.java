@@ -9,6 +9,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
@@ -277,6 +278,14 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
     }
 
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (decoder.pollPartialMessage() && stage == Stage.OPEN && !isBulk()) {
+            mesh.receiving(this);
+        }
+        context.fireChannelReadComplete();
+    }
+
     /** Whether this is a snapshot connection. Available only after the handshake. */
     private boolean isBulk() {
         return remoteHandshake().bulk();
@@ -412,16 +421,17 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             return false;
         }
         int limit = mesh.options().maxFrameBytes();
+        boolean large = ClientResponse.isLarge(message);
         return remoteHandshake().identity().knownLevel() >= FeatureLevel.SHARED_BATCHES
-                ? retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit)))
-                : out.offer(Frames.encode(channel.alloc(), message, limit));
+                ? retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit), large))
+                : out.offer(Frames.encode(channel.alloc(), message, limit), large);
     }
 
     void update(PeerUpdate update) {
         OutboundQueue out = outbound;
         if (out != null) {
             // if the buffer is full, the next update replaces this one
-            out.offer(Frames.encode(channel.alloc(), update));
+            out.offer(Frames.encode(channel.alloc(), update), false);
         }
     }
 

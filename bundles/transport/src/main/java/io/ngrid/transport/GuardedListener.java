@@ -36,6 +36,11 @@ final class GuardedListener implements TransportListener {
     }
 
     @Override
+    public void receiving(Member from) {
+        guarded(() -> listener.receiving(from));
+    }
+
+    @Override
     public void resolved(PeerAddress address, Member member) {
         guarded(() -> listener.resolved(address, member));
     }

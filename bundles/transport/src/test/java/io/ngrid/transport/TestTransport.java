@@ -38,6 +38,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
     final List<Peer> connected = new CopyOnWriteArrayList<>();
     final List<Member> disconnected = new CopyOnWriteArrayList<>();
     final List<Message> received = new CopyOnWriteArrayList<>();
+    final Set<Member> receiving = ConcurrentHashMap.newKeySet();
     final Map<PeerAddress, List<Member>> resolved = new ConcurrentHashMap<>();
     final List<Refusal> refused = new CopyOnWriteArrayList<>();
     volatile Consumer<Message> onMessage = message -> {};
@@ -204,6 +205,11 @@ final class TestTransport implements AutoCloseable, TransportListener {
     public void received(Member from, Message message) {
         received.add(message);
         onMessage.accept(message);
+    }
+
+    @Override
+    public void receiving(Member from) {
+        receiving.add(from);
     }
 
     @Override

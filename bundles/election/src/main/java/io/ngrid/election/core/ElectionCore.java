@@ -56,6 +56,12 @@ public final class ElectionCore implements Election {
     @Override
     public List<ElectionEffect> handle(ElectionEvent event, long nowNanos) {
         state.begin(nowNanos);
+        boolean isInput = event instanceof ElectionEvent.Received || event instanceof ElectionEvent.Contact;
+        if (isInput && state.role() == Role.LEADER && state.isPast(nextTickNanos + state.heartbeatNanos)) {
+            // [E8] After a pause, data from the socket buffers must not hide that the quorum has lapsed.
+            leaderRole.tick();
+            state.emitFollow();
+        }
         if (dispatch(event) || Deadlines.isReached(nextTickNanos, nowNanos)) {
             tick();
             nextTickNanos = nextTick();
@@ -70,6 +76,7 @@ public final class ElectionCore implements Election {
     private boolean dispatch(ElectionEvent event) {
         if (event instanceof ElectionEvent.LogChanged log) {
             state.setLastPosition(log.last());
+            state.setCommitIndex(log.commitIndex());
             heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
             return state.leaderTracker.leader() == null;
         }
@@ -89,6 +96,8 @@ public final class ElectionCore implements Election {
         }
         if (event instanceof ElectionEvent.Received received) {
             received(received.from(), received.message());
+        } else if (event instanceof ElectionEvent.Contact contact) {
+            contact(contact.from());
         } else if (event instanceof ElectionEvent.Connected connected) {
             connected(connected.peer());
         } else if (event instanceof ElectionEvent.Disconnected disconnected) {
@@ -105,7 +114,7 @@ public final class ElectionCore implements Election {
         } else if (event instanceof ElectionEvent.Closing) {
             transfers.closing();
         } else if (event instanceof ElectionEvent.DiskChanged disk) {
-            state.diskChanged(disk.full(), disk.hangs());
+            state.diskChanged(disk.full(), disk.hangs(), disk.saturated());
         } else if (event instanceof ElectionEvent.Degraded failed) {
             state.setLastPosition(failed.last());
             degraded();
@@ -152,6 +161,18 @@ public final class ElectionCore implements Election {
             state.emitFollow();
             heartbeats.send(from, false);
         }
+    }
+
+    /** [E8] Contact only postpones timeouts. It is no echo, and does not restore a lost leader, which may have stepped down. */
+    private void contact(Member from) {
+        // A leader that has restarted is not mistaken for its former run, because a new connection begins without a
+        // heartbeat.
+        if (state.peers.onContact(from, state.now())
+                && state.hasLeader()
+                && state.leaderTracker.isLeader(from.node())) {
+            state.leaderTracker.onContact(from.node(), state.ballot.epoch(), state.now());
+        }
+        fetcher.onContact(from);
     }
 
     private boolean leaderSeen(NodeId leader, long epoch) {

@@ -46,8 +46,10 @@ final class ElectionState {
     private final long startupGraceEndNanos;
     private Configuration configuration;
     private LogPosition last;
+    private long commitIndex = Long.MAX_VALUE;
     private boolean degraded;
     private boolean full;
+    private boolean saturated;
     private boolean hangs;
     private long hangsSinceNanos;
     private boolean closing;
@@ -137,6 +139,15 @@ final class ElectionState {
         return last;
     }
 
+    /** The end of the log, without the entries that are known to await their commit. */
+    long committedIndex() {
+        return Math.min(commitIndex, last.index());
+    }
+
+    void setCommitIndex(long index) {
+        commitIndex = index;
+    }
+
     void setLastPosition(LogPosition end) {
         last = checked(end);
     }
@@ -193,7 +204,13 @@ final class ElectionState {
                         .anyMatch(other -> other.healthy() && !other.full() && !other.forfeits());
     }
 
-    void diskChanged(boolean isFull, boolean nowHangs) {
+    /** [D3] Whether this leader's disk is only slow, and no follower's disk is faster. */
+    boolean isSaturated() {
+        return saturated;
+    }
+
+    void diskChanged(boolean isFull, boolean nowHangs, boolean isSaturated) {
+        saturated = isSaturated;
         full = isFull;
         hangsSinceNanos = hangs && nowHangs ? hangsSinceNanos : now();
         hangs = nowHangs;

@@ -1,16 +1,21 @@
 package io.ngrid.election.core;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.Role;
 import io.ngrid.spi.message.Heartbeat;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides from their heartbeats which voters can take over from this leader [E6]. */
 final class SuccessorPolicy {
     private final ElectionState state;
     private final LeaderRole leaderRole;
 
-    /** A voter is keeping up if it has the index that this leader's log ended at two to four heartbeats ago. */
+    /** A voter is keeping up if it has the entries that were committed two to four heartbeats ago. */
     private long sampleNanos;
 
     private long sampled = Long.MAX_VALUE;
@@ -27,7 +32,7 @@ final class SuccessorPolicy {
             sampledBefore = Long.MAX_VALUE;
         } else if (sampled == Long.MAX_VALUE || state.isPast(sampleNanos + 2 * state.heartbeatNanos)) {
             sampledBefore = sampled;
-            sampled = state.last().index();
+            sampled = state.committedIndex();
             sampleNanos = state.now();
         }
     }
@@ -114,6 +119,40 @@ final class SuccessorPolicy {
         return live.stream()
                 .filter(other -> !other.node().equals(voter.node()))
                 .allMatch(other -> voter.reaches(other.node()) && other.reaches(voter.node()));
+    }
+
+    /** The voters that have no contact with this leader in at least one direction. They may also be down. */
+    List<Member> stranded(List<PeerLiveness.Voter> live) {
+        List<Member> stranded = new ArrayList<>(state.configuration().voters());
+        stranded.remove(state.self);
+        for (PeerLiveness.Voter voter : live) {
+            if (voter.reaches(state.self.node())) {
+                stranded.remove(voter.member());
+            }
+        }
+        return stranded;
+    }
+
+    /**
+     * The voters that reach a stranded voter, and all those that this leader serves. Each transfer to one of them increases the number of
+     * served voters, so leadership cannot circulate while the links stay as they are.
+     */
+    Set<NodeId> betterConnected(List<PeerLiveness.Voter> live) {
+        if (stranded(live).isEmpty()) {
+            return Collections.emptySet();
+        }
+        List<PeerLiveness.Voter> served =
+                live.stream().filter(voter -> voter.reaches(state.self.node())).toList();
+        return served.stream()
+                .filter(voter -> reachesAll(voter, served) && strandedReachedBy(voter, live) > 0)
+                .map(PeerLiveness.Voter::node)
+                .collect(Collectors.toSet());
+    }
+
+    long strandedReachedBy(PeerLiveness.Voter voter, List<PeerLiveness.Voter> live) {
+        return stranded(live).stream()
+                .filter(other -> reaches(voter, other, live))
+                .count();
     }
 
     /** Whether a voter stands aside, in which case leadership stays where an operator has moved it. */

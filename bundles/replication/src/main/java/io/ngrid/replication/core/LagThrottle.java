@@ -1,6 +1,7 @@
 package io.ngrid.replication.core;
 
 import io.ngrid.spi.Member;
+import io.ngrid.spi.replication.ReplicationOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,9 @@ final class LagThrottle {
     /** The part of the timeout that had elapsed when the follower was paused. */
     private long elapsedNanos;
 
+    /** The additional time for a request that is too large to show progress within the timeout [E8]. */
+    private long transferNanos;
+
     private boolean diskDegraded;
 
     LagThrottle(Member member, long bound, long timeoutNanos) {
@@ -42,6 +46,11 @@ final class LagThrottle {
     /** Records whether the follower reports a full, slow or hung disk. */
     void setDiskDegraded(boolean degraded) {
         diskDegraded = degraded;
+    }
+
+    /** Records the size of the oldest unacknowledged request, or 0. */
+    void setAwaitedBytes(long bytes) {
+        transferNanos = Math.max(0, ReplicationOptions.slowTransferNanos(bytes) - timeoutNanos / 2);
     }
 
     /** Updates the state with the follower's current lag. */
@@ -126,7 +135,7 @@ final class LagThrottle {
 
     /** Returns when the follower will be abandoned unless it makes progress. */
     long abandonDeadlineNanos() {
-        return state == State.THROTTLED ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
+        return state == State.THROTTLED ? lastProgressNanos + timeoutNanos + transferNanos : Long.MAX_VALUE;
     }
 
     private enum State {

@@ -1,11 +1,13 @@
 package io.ngrid.replication.core;
 
+import io.ngrid.spi.AdaptiveWindow;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.replication.ReplicationEffect;
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.replication.ReplicationView;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,11 +39,17 @@ final class Progress {
     private final Member member;
     private final LagThrottle lag;
     private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
+    private final AdaptiveWindow window;
     private Mode mode = Mode.PROBE;
     private boolean connected;
     private boolean probeInFlight;
     private boolean windowFull;
+
     private long inFlightBytes;
+
+    /** The part of those bytes that waits for an impaired disk. It does not occupy the link, and the follower applies it for its local reads. */
+    private long arrivedBytes;
+
     private long match;
     private long next;
     private long waitingSinceNanos;
@@ -68,6 +76,11 @@ final class Progress {
         this.log = local.tail;
         this.epoch = epoch;
         this.next = next;
+        long maxBytes = local.options.maxInFlightBytes();
+        this.window = AdaptiveWindow.ofConnection(
+                Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, maxBytes),
+                maxBytes,
+                AdaptiveWindow.MAX_TARGET_TIMEOUTS * local.options.retryNanos());
         this.lag = new LagThrottle(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
     }
 
@@ -87,8 +100,13 @@ final class Progress {
         echoedRound = Math.max(echoedRound, round);
     }
 
-    void onDiskStatus(boolean degraded) {
+    void onDiskStatus(boolean degraded, long lastIndex) {
         lag.setDiskDegraded(degraded);
+        arrivedBytes = inFlight.stream()
+                .filter(request -> request.lastIndex <= lastIndex)
+                .mapToLong(InFlightRequest::bytes)
+                .sum();
+        windowFull = false;
     }
 
     void connected() {
@@ -146,7 +164,10 @@ final class Progress {
             waitingSinceNanos = nowNanos;
         }
         while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match) {
-            inFlightBytes -= inFlight.removeFirst().bytes;
+            InFlightRequest acked = inFlight.removeFirst();
+            inFlightBytes -= acked.bytes;
+            arrivedBytes = Math.max(0, arrivedBytes - acked.bytes);
+            window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
             windowFull = false;
         }
         next = Math.max(next, match + 1);
@@ -230,6 +251,7 @@ final class Progress {
      * log. An abandoned follower stays abandoned when the log is compacted past it.
      */
     void observe(long nowNanos) {
+        lag.setAwaitedBytes(inFlight.isEmpty() ? 0 : inFlight.getFirst().bytes);
         if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
         } else if (!lag.isAbandoned() || Math.max(match, pinned) >= log.firstIndex() - 1) {
@@ -283,17 +305,19 @@ final class Progress {
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        long room = local.options.maxInFlightBytes() - inFlightBytes;
-        if (room <= 0 && !inFlight.isEmpty()) {
+        long room = Math.min(window.limit() + arrivedBytes, local.options.maxInFlightBytes()) - inFlightBytes;
+        if (room <= 0) {
             windowFull = true;
             return;
         }
-        List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.max(room, 1)));
+        // With several requests in a window, the link stays busy while the follower flushes one of them.
+        long batchBytes = Math.max(window.limit() / 4, ReplicationOptions.MIN_IN_FLIGHT_BYTES);
+        List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
         long bytes = 0;
         for (LogEntry entry : entries) {
             bytes += entry.size();
         }
-        if (bytes > room && !inFlight.isEmpty()) {
+        if (inFlightBytes + bytes > local.options.maxInFlightBytes() && !inFlight.isEmpty()) {
             windowFull = true; // an oversized entry is sent only when nothing else is in flight
             return;
         }
@@ -302,7 +326,7 @@ final class Progress {
         }
         send(commitIndex, entries, out);
         next += entries.size();
-        inFlight.add(new InFlightRequest(next - 1, bytes));
+        inFlight.add(new InFlightRequest(next - 1, bytes, window.mark(), nowNanos));
         inFlightBytes += bytes;
     }
 
@@ -366,6 +390,7 @@ final class Progress {
         announceDeadlineNanos = Long.MAX_VALUE;
         inFlight.clear();
         inFlightBytes = 0;
+        arrivedBytes = 0;
     }
 
     private enum Mode {
@@ -374,5 +399,5 @@ final class Progress {
         SNAPSHOT
     }
 
-    private record InFlightRequest(long lastIndex, long bytes) {}
+    private record InFlightRequest(long lastIndex, long bytes, long mark, long sentNanos) {}
 }

@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
+import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.membership.LeadershipTransferTracker;
@@ -15,6 +16,8 @@ import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.node.settings.Backpressure;
+import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationRequest;
@@ -67,7 +70,7 @@ final class NodeContext implements ProxyLink.Host {
     private int port;
 
     private @Nullable ReplicatedGroup group;
-    private @Nullable ProxyLink link;
+    private volatile @Nullable ProxyLink link;
 
     NodeContext(NGridConfig config, NodeDependencies dependencies, Lane loop, Runnable notifyListeners) {
         this.config = config;
@@ -106,6 +109,8 @@ final class NodeContext implements ProxyLink.Host {
         link = new ProxyLink(
                 this,
                 dependencies.limits(),
+                FlowLimits.of(
+                        config, dependencies.limits(), NodeSettings.BACKPRESSURE.in(config) != Backpressure.FIXED),
                 connections,
                 callback,
                 storage.identity().start());
@@ -229,6 +234,12 @@ final class NodeContext implements ProxyLink.Host {
     /** Available once the storage has been opened. It outlives {@link #close}, so that late calls fail cleanly. */
     ProxyLink link() {
         return Objects.requireNonNull(link);
+    }
+
+    /** See {@link ClientProxy#backlogLimit}. Any thread. */
+    long backlogLimit() {
+        ProxyLink opened = link;
+        return opened == null ? Long.MAX_VALUE : opened.proxy().backlogLimit();
     }
 
     /** The proxy for local calls. */

@@ -315,6 +315,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     }
 
     @Override
+    public long backlogLimit() {
+        return node.backlogLimit();
+    }
+
+    @Override
     public String olderNodes() {
         return node.upgrades.olderNodes();
     }

@@ -13,6 +13,8 @@ import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.spi.message.SnapshotAck;
+import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
@@ -29,6 +31,7 @@ final class PeerDispatcher implements TransportListener {
     private final NodeContext node;
     private final GroupSupervisor supervisor;
     private final PeerPayloadDecoder decoder;
+    private final long contactIntervalNanos;
 
     /** Set once the transport may have lost an event. Later messages must not be handled without it. */
     private volatile @Nullable Error outOfMemory;
@@ -38,6 +41,7 @@ final class PeerDispatcher implements TransportListener {
     PeerDispatcher(NodeContext node, GroupSupervisor supervisor) {
         this.node = node;
         this.supervisor = supervisor;
+        this.contactIntervalNanos = node.config.heartbeat().toNanos() * 5 / 4;
         this.decoder = new PeerPayloadDecoder(node.config.nodeId());
     }
 
@@ -54,6 +58,11 @@ final class PeerDispatcher implements TransportListener {
     @Override
     public void received(Member from, Message message) {
         dispatch(() -> onMessage(from, message, node.now()));
+    }
+
+    @Override
+    public void receiving(Member from) {
+        dispatch(() -> onContact(from, node.now()));
     }
 
     @Override
@@ -146,6 +155,9 @@ final class PeerDispatcher implements TransportListener {
         } else if (message instanceof ReplicationAck ack) {
             node.meters.acknowledged(from.node(), ack, now);
         }
+        if (!(message instanceof SnapshotChunk || message instanceof SnapshotAck)) { // they have their own connection
+            onContact(from, now);
+        }
         ProxyLink link = node.link();
         if (message instanceof FormationNotice notice) {
             onFormationNotice(from, notice, now);
@@ -162,6 +174,13 @@ final class PeerDispatcher implements TransportListener {
                     .ifPresent(responses -> responses.forEach(link::handleResponse));
         } else if (node.group() != null) {
             node.group().received(from, message, now);
+        }
+    }
+
+    /** [E8] Other data takes the place of heartbeats only while those are overdue, so that it normally costs no event. */
+    private void onContact(Member from, long now) {
+        if (node.peers.refresh(from, contactIntervalNanos, now) && node.group() != null) {
+            node.group().contact(from, now);
         }
     }
 

@@ -12,11 +12,13 @@ import io.ngrid.node.state.GatewayClaims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * Bounds the pending calls of a node, so that no call is queued behind one that waits for it [R7]. Thread-safe.
  *
- * <p>Settlements and renewals, receives, and all other calls have separate limits. A call that starts to wait for an
+ * <p>Automatic renewals, settlements, receives, and all other calls have separate limits. A call that starts to wait for an
  * element or for room returns its capacity, so only calls that the leader is about to answer hold any. The element of a
  * waiting offer belongs to a blocked thread, which would keep it in memory anyway.
  */
@@ -24,36 +26,67 @@ final class CallAdmission {
     /** The waiting calls that a queue may have for elements, and again for room, however many the node has. */
     static final int WAITING_PER_QUEUE = 64;
 
+    /** The wait of a thread that must not block. */
+    static final LongSupplier NO_WAIT = () -> 0;
+
     private final int maxCalls;
     private final CallLimiter settling;
     private final CallLimiter receiving;
     private final CallLimiter others;
+    private final CallLimiter renewing;
+
+    /** The renewals of deliveries are numerous, and must not use up the limit of the others. */
+    private final CallLimiter extending;
+
+    /** Polled elements that become dead letters are in memory already, and refusing them would lose their only copy. */
+    private final CallLimiter unlimited = new CallLimiter(Integer.MAX_VALUE, Long.MAX_VALUE);
+
+    private final LongSupplier backlogLimit;
+
+    /** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
+    private final CallLimiter paced;
+
+    /** Shared by the two limiters of the other calls, so that a call contends only once. */
+    private final ReentrantLock othersLock = new ReentrantLock();
 
     // Guarded by this. They count the calls that may wait, from their admission to their completion.
     private final Map<WaitingCalls.Key, Integer> waiting = new HashMap<>();
     private int allWaiting;
 
-    CallAdmission(int maxCalls, long maxBytes) {
+    CallAdmission(int maxCalls, long maxBytes, LongSupplier backlogLimit) {
+        this.backlogLimit = backlogLimit;
+        paced = new CallLimiter(maxCalls, backlogLimit, true, othersLock);
+        renewing = new CallLimiter(maxCalls, maxBytes / 4);
+        extending = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
         settling = new CallLimiter(maxCalls, maxBytes / 4);
         receiving = new CallLimiter(maxCalls, maxBytes / 4);
-        others = new CallLimiter(maxCalls, maxBytes);
+        others = new CallLimiter(maxCalls, () -> maxBytes, false, othersLock);
     }
 
     /**
-     * Admits a call. See {@link CallLimiter#acquire} for the parameters.
+     * Admits a call.
      *
+     * @param waitNanos supplies how much longer it may block
+     * @param interruptible see {@link CallLimiter#acquire}
      * @throws OverloadedException if there is no capacity in time
      */
-    void admit(PendingCall<?> call, long waitNanos, boolean interruptible) throws InterruptedException {
+    void admit(PendingCall<?> call, LongSupplier waitNanos, boolean interruptible) throws InterruptedException {
         boolean admitted = false;
         try {
             if (call instanceof PendingWrite write && write.waits()) {
                 addWaiting(write);
             }
             CallLimiter limiter = call instanceof PendingWrite write ? limiter(write) : others;
-            if (!limiter.acquire(call.weight, () -> target(call), waitNanos, interruptible)) {
-                throw new OverloadedException("not executed: too many operations are pending on this node");
+            call.inBacklog = limiter == others;
+            if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.MAX_VALUE) {
+                acquirePaced(call, waitNanos, interruptible);
+            } else {
+                acquire(
+                        limiter,
+                        call,
+                        limiter == renewing || limiter == extending ? NO_WAIT : waitNanos,
+                        interruptible);
             }
             call.limiter = limiter;
             admitted = true;
@@ -64,13 +97,51 @@ final class CallAdmission {
         }
     }
 
+    private void acquirePaced(PendingCall<?> call, LongSupplier waitNanos, boolean interruptible)
+            throws InterruptedException {
+        othersLock.lock();
+        try {
+            acquire(paced, call, waitNanos, interruptible);
+            call.paced = true;
+            acquire(others, call, waitNanos, interruptible);
+        } finally {
+            othersLock.unlock();
+        }
+    }
+
+    private static void acquire(CallLimiter limiter, PendingCall<?> call, LongSupplier waitNanos, boolean interruptible)
+            throws InterruptedException {
+        if (!limiter.tryAcquire(call.weight)
+                && !limiter.acquire(call.weight, target(call), waitNanos.getAsLong(), interruptible)) {
+            throw new OverloadedException("not executed: too many operations are pending on this node");
+        }
+    }
+
     /** See {@link io.ngrid.node.client.GridClient#hasCapacity}. */
     boolean hasCapacity() {
-        return settling.isHalfEmpty() && receiving.isHalfEmpty() && others.isHalfEmpty();
+        return settling.isHalfEmpty()
+                && receiving.isHalfEmpty()
+                && others.isHalfEmpty()
+                && others.bytes() < backlogLimit.getAsLong() / 2;
     }
 
     /** Returns the capacity of a call that starts to wait. Idempotent. */
     void onWaiting(PendingCall<?> call) {
+        if (!call.paced) {
+            release(call);
+            return;
+        }
+        othersLock.lock();
+        try {
+            release(call);
+            paced.release(call.weight);
+            call.paced = false;
+        } finally {
+            othersLock.unlock();
+        }
+    }
+
+    private static void release(PendingCall<?> call) {
         CallLimiter limiter = call.limiter;
         if (limiter != null) {
             limiter.release(call.weight);
@@ -106,7 +177,13 @@ final class CallAdmission {
 
     private CallLimiter limiter(PendingWrite write) {
         Action action = write.action;
-        if (write.turnOnly || action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll) {
+        if (write.renews) {
+            return action instanceof DeliveryAction.Extend ? extending : renewing;
+        }
+        if (action instanceof DeliveryAction.AddDeadLetters) {
+            return unlimited;
+        }
+        if (write.turnOnly || write.consumes()) {
             return receiving;
         }
         boolean settles = action instanceof DeliveryAction.Settling

@@ -35,6 +35,8 @@ final class CallCompleter {
     private final DeadlineQueue deadlines = new DeadlineQueue();
     private final AbandonedReceives abandonedReceives = new AbandonedReceives();
     private final UnansweredCalls unanswered = new UnansweredCalls();
+    final Backlog backlog;
+    final RenewalDelay renewalDelay = new RenewalDelay();
     private int orphans;
 
     /** @param retry queues a waiting call */
@@ -46,7 +48,9 @@ final class CallCompleter {
             ReadPipeline reads,
             WaitingCalls waiting,
             CallBatcher batcher,
+            Backlog backlog,
             Consumer<PendingWrite> retry) {
+        this.backlog = backlog;
         this.retry = retry;
         this.out = out;
         this.connection = connection;
@@ -83,6 +87,7 @@ final class CallCompleter {
     // ---- results
 
     void succeed(PendingRead read, GridClient.ReadResult result, long now) {
+        backlog.onSucceeded(read, now);
         remove(read, now);
         deliver(read, result, result.answer() instanceof Answer.Failed);
     }
@@ -90,6 +95,7 @@ final class CallCompleter {
     /** Completes a write whose sequence is settled. */
     void succeed(PendingWrite write, GridClient.WriteResult result, long now) {
         untrack(write, now);
+        backlog.onSucceeded(write, now);
         if (write.orphaned) {
             out.complete(() -> write.unclaimed(result));
         } else if (write.withdrawn && write.hasToWait(result)) {
@@ -137,6 +143,11 @@ final class CallCompleter {
         }
     }
 
+    /** See {@link CallWindow#isTooLate}. */
+    void failUnsent(PendingCall<?> call, long now) {
+        fail(call, timeouts.tooLate(call, now), now);
+    }
+
     void withdraw(PendingCall<?> call, long now) {
         remove(call, now);
         complete(call, call::withdraw);
@@ -161,13 +172,25 @@ final class CallCompleter {
         }
     }
 
+    /** Keeps all orphans while the elements of one are arriving, because those of the others follow on the same link. */
+    void onElements(PendingWrite write, long now) {
+        if (write.orphaned) {
+            renewOrphans(now);
+        }
+    }
+
     long nextDueNanos(long limit) {
         return deadlines.nextDueNanos(limit);
     }
 
     void expire(long now) {
         for (PendingCall<?> call = deadlines.firstDue(now); call != null; call = deadlines.firstDue(now)) {
-            if (call instanceof PendingRead read) {
+            if (call instanceof PendingRead read
+                    && !read.sent
+                    && reads.inFlightCount() + writes.window().size() > 0
+                    && connection.canSend()) {
+                failUnsent(read, now);
+            } else if (call instanceof PendingRead read) {
                 fail(read, timeouts.unanswered(read), now);
             } else if (call instanceof PendingWrite write) {
                 switch (write.phase) {
@@ -204,6 +227,7 @@ final class CallCompleter {
         } else if (write.action instanceof QueueAction.Poll) {
             orphan(write, now);
         } else {
+            writes.onTimedOut(write);
             fail(write, timeouts.unanswered(write), now);
         }
     }
@@ -318,6 +342,7 @@ final class CallCompleter {
                 out.measured(call instanceof PendingWrite, now - call.startNanos, now);
             }
         }
+        renewalDelay.onFinished(call, now);
         deadlines.remove(call);
         call.finished = true;
     }

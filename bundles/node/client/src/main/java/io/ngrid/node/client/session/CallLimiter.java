@@ -5,21 +5,29 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Limits the number and total size of pending calls [R7]. Blocked threads take turns by their queue or map, and are admitted
  * in FIFO order within it, so that many callers of one queue delay others by only one call.
  */
 final class CallLimiter {
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock;
     private final Map<String, ArrayDeque<Condition>> waiters = new LinkedHashMap<>();
     private final int maxCalls;
-    private final long maxBytes;
+    private final LongSupplier maxBytes;
+    private final boolean lastMayExceed;
     private int calls;
     private long bytes;
 
     CallLimiter(int maxCalls, long maxBytes) {
+        this(maxCalls, () -> maxBytes, false, new ReentrantLock());
+    }
+
+    /** Blocked threads see a change of the byte limit only when capacity is released. */
+    CallLimiter(int maxCalls, LongSupplier maxBytes, boolean lastMayExceed, ReentrantLock lock) {
+        this.lastMayExceed = lastMayExceed;
+        this.lock = lock;
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
     }
@@ -27,27 +35,25 @@ final class CallLimiter {
     /**
      * Acquires capacity for a call. A call that exceeds the byte limit is admitted when no other is pending.
      *
-     * @param target supplies the name of its queue or map, if it has to wait
+     * @param target the name of its queue or map
      * @param waitNanos how long to block; 0 to fail immediately
      * @param interruptible if false, an interrupt does not end the wait, and the interrupt flag is preserved
      * @return false on timeout
      */
-    boolean acquire(long size, Supplier<String> target, long waitNanos, boolean interruptible)
-            throws InterruptedException {
+    boolean acquire(long size, String target, long waitNanos, boolean interruptible) throws InterruptedException {
         boolean interrupted = false;
         lock.lock();
         try {
-            if (waiters.isEmpty() && hasCapacity(size)) {
-                add(size);
+            if (tryAcquire(size)) {
                 return true;
             }
             if (waitNanos <= 0) {
                 return false;
             }
             Condition waiter = lock.newCondition();
-            String name = target.get();
+
             try {
-                waiters.computeIfAbsent(name, key -> new ArrayDeque<>()).add(waiter);
+                waiters.computeIfAbsent(target, key -> new ArrayDeque<>()).add(waiter);
                 long remaining = waitNanos;
                 while (next() != waiter || !hasCapacity(size)) {
                     if (remaining <= 0) {
@@ -67,7 +73,7 @@ final class CallLimiter {
                 add(size);
                 return true;
             } finally {
-                leave(name, waiter);
+                leave(target, waiter);
                 signalNext();
             }
         } finally {
@@ -75,6 +81,20 @@ final class CallLimiter {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Acquires capacity if that is possible without waiting. */
+    boolean tryAcquire(long size) {
+        lock.lock();
+        try {
+            boolean fits = waiters.isEmpty() && hasCapacity(size);
+            if (fits) {
+                add(size);
+            }
+            return fits;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -96,14 +116,24 @@ final class CallLimiter {
     boolean isHalfEmpty() {
         lock.lock();
         try {
-            return waiters.isEmpty() && calls <= maxCalls / 2 && bytes <= maxBytes / 2;
+            return waiters.isEmpty() && calls <= maxCalls / 2 && bytes <= maxBytes.getAsLong() / 2;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The total size of the pending calls. */
+    long bytes() {
+        lock.lock();
+        try {
+            return bytes;
         } finally {
             lock.unlock();
         }
     }
 
     private boolean hasCapacity(long size) {
-        return calls == 0 || (calls < maxCalls && bytes + size <= maxBytes);
+        return calls == 0 || (calls < maxCalls && bytes + (lastMayExceed ? 1 : size) <= maxBytes.getAsLong());
     }
 
     private void add(long size) {

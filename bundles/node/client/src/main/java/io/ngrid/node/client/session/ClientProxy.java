@@ -10,7 +10,6 @@ import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.DeliveryAction;
-import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -84,12 +83,12 @@ public final class ClientProxy {
      * @param session the random ID of the first session
      * @param start the node's start number
      */
-    public ClientProxy(UUID session, long start, SizeLimits limits, Out out, long nowNanos) {
+    public ClientProxy(UUID session, long start, SizeLimits limits, FlowLimits flow, Out out, long nowNanos) {
         this.out = out;
         maxCallBytes = limits.encodedCallBytes();
         now = nowNanos;
-        reads = new ReadPipeline(limits.windowBytes(), this::sendRead);
-        writes = new WritePipeline(session, limits, out::send);
+        reads = new ReadPipeline(limits.windowBytes(), flow, this::sendRead);
+        writes = new WritePipeline(session, limits, flow, out::send);
         handshake = new SessionHandshake(start, out::send);
         batcher = new CallBatcher(nowNanos);
         completer = new CallCompleter(
@@ -100,6 +99,7 @@ public final class ClientProxy {
                 reads,
                 waiting,
                 batcher,
+                new Backlog(flow),
                 call -> retry(call, 0));
     }
 
@@ -108,11 +108,11 @@ public final class ClientProxy {
     public void submit(PendingCall<?> call, long nowNanos) {
         now = nowNanos;
         call.id = ++lastId;
-        // A lock renewal may overtake other writes, because none depends on it, and the lock could expire behind a
-        // backlog [R7].
-        boolean renews = call instanceof PendingWrite write && write.action instanceof LockAction.Renew;
-        call.arrival = renews ? Long.MIN_VALUE + call.id : ++lastArrival;
+        // An automatic renewal overtakes other writes, because its lease could expire behind a backlog [R8].
+        boolean renews = call instanceof PendingWrite write && write.renews;
+        call.arrival = renews ? firstArrival((PendingWrite) call) + call.id : ++lastArrival;
         completer.accept(call);
+        completer.backlog.onSubmitted(call, now);
         if (retired) {
             completer.reject(call, new NodeClosedException("not executed: the node is closed"));
         } else if (outOfServiceReason != null) {
@@ -141,11 +141,19 @@ public final class ClientProxy {
             if (call instanceof PendingWrite write) {
                 write.waitsFirst = false;
                 writes.add(write);
+                if (renews && connection.canSend()) {
+                    completer.renewalDelay.onSubmitted(write);
+                }
             } else if (call instanceof PendingRead read) {
                 reads.add(read);
             }
             flush();
         }
+    }
+
+    /** Each delivery has its own renewal, and thousands of them must not delay that of a lock. */
+    private static long firstArrival(PendingWrite renewal) {
+        return renewal.action instanceof DeliveryAction.Extend ? Long.MIN_VALUE / 2 : Long.MIN_VALUE;
     }
 
     /** Cancels a call unless it may have been executed. See {@link GridClient#withdraw}. */
@@ -180,6 +188,16 @@ public final class ClientProxy {
         return waiting.counts();
     }
 
+    /** The bytes of pending calls from which further callers should be blocked, or {@link Long#MAX_VALUE} [R8]. Any thread. */
+    public long backlogLimit() {
+        return completer.backlog.limit();
+    }
+
+    /** The longest time that an automatic renewal has recently taken or been waiting, or 0. */
+    public long renewalDelayNanos() {
+        return completer.renewalDelay.nanos(now);
+    }
+
     // ---- lifecycle
 
     /**
@@ -192,6 +210,8 @@ public final class ClientProxy {
     public void onLeaderChange(@Nullable NodeId leader, long epoch, String reason, long nowNanos) {
         now = nowNanos;
         connection.change(leader, reason);
+        completer.backlog.publish(connection.canSend());
+        completer.renewalDelay.onLeaderChange();
         outOfServiceReason = null;
         writes.resendTimer.reset();
         handshake.resetBackoff();
@@ -200,6 +220,7 @@ public final class ClientProxy {
             return;
         }
         completer.renewOrphans(now);
+        completer.backlog.onOutageEnded(lastId);
         handshake.send(writes.session(), now);
         // Writes are sent only in an open session, because after a lost Open the leader would not know their
         // session.
@@ -310,21 +331,27 @@ public final class ClientProxy {
         if (response instanceof Response.Opened opened) {
             if (opened.session().equals(writes.session())) {
                 handshake.onOpened();
+                completer.backlog.onOutageEnded(lastId);
             }
         } else if (response instanceof Response.Executed executed) {
             completer.releasesFor(executed, now).forEach(release -> submit(release, now));
-            onExecuted(writes.inFlight(executed.session(), executed.sequence()), executed.result(), executed.bodies());
+            onExecuted(
+                    writes.onResponse(executed.session(), executed.sequence(), now),
+                    executed.result(),
+                    executed.bodies());
         } else if (response instanceof Response.Results results) {
             onResults(results.session(), results.first(), results.results());
         } else if (response instanceof Response.Part part) {
             PendingWrite write = writes.inFlight(part.session(), part.sequence());
             if (write != null) {
                 write.parts.add(part.from(), part.bodies());
+                completer.onElements(write, now);
+                writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.ReadEmpty empty) {
-            onReadEmpty(writes.inFlight(empty.session(), empty.sequence()));
+            onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
         } else if (response instanceof Response.Settled settled) {
-            PendingWrite write = writes.inFlight(settled.session(), settled.sequence());
+            PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
             if (write != null) {
                 completer.fail(
                         write,
@@ -333,7 +360,7 @@ public final class ClientProxy {
                         now);
             }
         } else if (response instanceof Response.Gap gap) {
-            PendingWrite write = writes.inFlight(gap.session(), gap.sequence());
+            PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
             if (write != null && gap.from() <= gap.sequence()) {
                 writes.onGap(write, gap.from(), now);
             }
@@ -346,7 +373,7 @@ public final class ClientProxy {
         } else if (response instanceof Response.Answered answered) {
             PendingRead read = reads.inFlight(answered.read());
             if (read != null) {
-                reads.resendTimer.resetBackoff();
+                reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
                 completer.succeed(
                         read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
             }
@@ -376,7 +403,7 @@ public final class ClientProxy {
         if (outcome instanceof Outcome.Batch batch) {
             onResults(operations.session(), batch.first(), batch.parts());
         } else if (outcome instanceof Outcome.Executed executed) {
-            onExecuted(writes.inFlight(operations.session(), operations.first()), executed.result(), List.of());
+            onExecuted(writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
         }
         flush();
     }
@@ -392,7 +419,7 @@ public final class ClientProxy {
         for (Outcome.Part part : parts) {
             Result result = ((Outcome.Executed) part.outcome()).result();
             for (int i = 0; i < part.count(); i++) {
-                onExecuted(writes.inFlight(session, sequence++), result, List.of());
+                onExecuted(writes.onResponse(session, sequence++, now), result, List.of());
             }
         }
     }
@@ -413,7 +440,8 @@ public final class ClientProxy {
             writes.resendLater(write, now); // parts were lost with a connection; the state has the result [S3]
             return;
         }
-        writes.settle(write);
+        writes.onExecuted(write, bodies, now);
+        completer.onElements(write, now);
         int kept = write.parts.keptCount(bodies);
         if (kept < bodies.size()
                 && write.action instanceof DeliveryAction.Leasing receive
@@ -438,7 +466,7 @@ public final class ClientProxy {
             writes.resendLater(write, now); // [L1] another attempt may have removed an element
             return;
         }
-        writes.settle(write);
+        writes.onExecuted(write, List.of(), now);
         reads.onSequenceClosed(write.sequence, writes.window());
         completeOrWait(write, WaitingCalls.expiredResult(write));
     }
@@ -465,7 +493,7 @@ public final class ClientProxy {
             handshake.onRejected(rejection, now);
             return;
         }
-        PendingWrite write = writes.inFlight(session, sequence);
+        PendingWrite write = writes.onResponse(session, sequence, now);
         if (write == null || write.knownNotExecuted()) {
             return;
         }
@@ -537,6 +565,7 @@ public final class ClientProxy {
 
     /** Runs after every event: sends the requests that may be sent, and reports changes of the waiters. */
     private void flush() {
+        completer.backlog.publish(connection.canSend());
         if (connection.canSend()) {
             writes.tick(now, connection.generation());
             sendQueued();
@@ -554,16 +583,34 @@ public final class ClientProxy {
             PendingWrite write = writes.first();
             PendingRead read = reads.first();
             if (read != null && (write == null || read.arrival < write.arrival)) {
-                reads.sendFirst(writes.window());
+                if (reads.flow.room() <= 0) {
+                    return; // later writes wait too, or the read would see them
+                }
+                sendOrFail(read);
             } else if (write != null && write.isDone()) {
                 discardCancelled(write);
             } else if (write != null && handshake.isOpen() && writes.admits(write)) {
-                write.sentNanos = now;
-                write.resultBytes = out.previousBytes(write.action);
-                writes.sendFirst(connection.generation());
+                sendOrFail(write);
             } else {
                 return;
             }
+        }
+    }
+
+    private void sendOrFail(PendingRead read) {
+        if (reads.flow.isTooLate(read, now)) {
+            completer.failUnsent(read, now);
+        } else {
+            reads.sendFirst(writes.window(), now);
+        }
+    }
+
+    private void sendOrFail(PendingWrite write) {
+        if (!write.renews && writes.flow.isTooLate(write, now)) {
+            completer.failUnsent(write, now);
+        } else {
+            write.resultBytes = out.previousBytes(write.action);
+            writes.sendFirst(connection.generation(), now);
         }
     }
 

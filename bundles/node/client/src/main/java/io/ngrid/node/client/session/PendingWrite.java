@@ -26,12 +26,17 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     final long waitNanos;
     private final long bytes;
 
+    /** Whether it is an automatic renewal, which overtakes other writes [R8]. Set before it is submitted. */
+    boolean renews;
+
     Phase phase = Phase.QUEUED;
     long sequence;
-    /** When it was first sent with the current sequence. */
-    long sentNanos;
+
     /** The expected size of its result while it is in flight. */
     long resultBytes;
+
+    /** See {@link ReceiveSizes}. */
+    int maxElements = Integer.MAX_VALUE;
 
     /** Attempts sent with the current sequence. */
     int attempts;
@@ -129,7 +134,10 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         if (refusal != null) { // only a receive gets the stored result without its expired leases [Q9]
             return action instanceof DeliveryAction.Leasing receive
                     ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())
-                    : new QueueAction.Poll("", 0);
+                    : Request.Write.PROBE;
+        }
+        if (action instanceof DeliveryAction.Receive receive && receive.max() > maxElements) {
+            return new DeliveryAction.Receive(receive.queue(), maxElements, receive.leaseNanos(), receive.forClient());
         }
         return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
     }
@@ -145,6 +153,11 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     /** See {@link WriteResult#unsentNanos}. */
     long unsentNanos() {
         return action instanceof DeliveryAction.Leasing ? Math.max(0, sentNanos - startNanos) : 0;
+    }
+
+    /** Whether its result can have elements. */
+    boolean consumes() {
+        return action instanceof DeliveryAction.Leasing || action instanceof QueueAction.Poll;
     }
 
     boolean waits() {

@@ -67,8 +67,8 @@ final class ElectionDriver {
         if (reportedLog == null
                 || !log.last().equals(reportedLog.last())
                 || state.commitIndex != reportedLog.commitIndex()
-                || state.releaseIndex != reportedLog.releaseIndex()) {
-            reportedLog = new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.releaseIndex);
+                || state.compactableIndex() != reportedLog.releaseIndex()) {
+            reportedLog = new ElectionEvent.LogChanged(log.last(), state.commitIndex, state.compactableIndex());
             execute(core.handle(reportedLog, state.now));
         }
         if (!context.agreement().advertised().equals(reportedHash)) {
@@ -77,8 +77,8 @@ final class ElectionDriver {
         }
     }
 
-    void reportDisk(boolean impaired, boolean hung) {
-        ElectionEvent.DiskChanged disk = new ElectionEvent.DiskChanged(impaired, hung);
+    void reportDisk(boolean impaired, boolean hung, boolean saturated) {
+        ElectionEvent.DiskChanged disk = new ElectionEvent.DiskChanged(impaired, hung, saturated);
         if (!disk.equals(reportedDisk)) {
             reportedDisk = disk;
             handle(disk);

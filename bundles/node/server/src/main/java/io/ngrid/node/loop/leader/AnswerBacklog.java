@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
@@ -31,7 +30,7 @@ final class AnswerBacklog {
 
     /** Counts an answer, and returns the task to run when the send buffer has accepted it. */
     Runnable add(Member node, Answer answer) {
-        long bytes = sizeOf(answer);
+        long bytes = answer.valueBytes();
         if (bytes < limits.largeResultBytes()) {
             return NOT_COUNTED;
         }
@@ -48,13 +47,5 @@ final class AnswerBacklog {
     /** The unsent answers of a node are discarded with its connection. */
     void disconnected(Member node) {
         unsentBytes.remove(node);
-    }
-
-    private static long sizeOf(Answer answer) {
-        if (answer instanceof Answer.Page page) {
-            return Action.totalBytes(page.keys()) + Action.totalBytes(page.values());
-        }
-        byte[] value = answer instanceof Answer.Value found ? found.value() : null;
-        return value == null ? 0 : value.length;
     }
 }

@@ -146,7 +146,7 @@ final class ResponseSender {
         bodies.read(
                 result.elementQueue(),
                 rest,
-                limits.responseBytes(),
+                limits.partBytes(),
                 found -> {
                     if (found.size() < rest.size()) {
                         int next = from + found.size();

@@ -51,6 +51,16 @@ public final class PeerTracker {
         }
     }
 
+    /** Counts other data as a repetition of a peer's last heartbeat, and returns true, if that is older than the interval [E8]. */
+    public boolean refresh(Member from, long intervalNanos, long now) {
+        Long last = heartbeatNanos.get(from.node());
+        boolean overdue = last != null && now - last >= intervalNanos && from.equals(members.get(from.node()));
+        if (overdue) {
+            heartbeatNanos.put(from.node(), now);
+        }
+        return overdue;
+    }
+
     /** The node's last heartbeat on its current connection, or null. */
     public @Nullable Heartbeat lastHeartbeat(@Nullable NodeId node) {
         return node == null ? null : lastHeartbeats.get(node);
@@ -59,13 +69,20 @@ public final class PeerTracker {
     /** The disk health of each connected peer whose last heartbeat is more recent than the timeout. */
     public Map<Member, DiskHealth> disks(long now, long timeoutNanos) {
         Map<Member, DiskHealth> disks = new HashMap<>();
+        recentHeartbeats(now, timeoutNanos).forEach((node, heartbeat) -> disks.put(members.get(node), disk(heartbeat)));
+        return disks;
+    }
+
+    /** The last heartbeat of each connected peer, if it is more recent than the timeout. */
+    public Map<NodeId, Heartbeat> recentHeartbeats(long now, long timeoutNanos) {
+        Map<NodeId, Heartbeat> recent = new HashMap<>();
         heartbeatNanos.forEach((node, receivedNanos) -> {
             Heartbeat heartbeat = lastHeartbeats.get(node);
             if (heartbeat != null && now - receivedNanos < timeoutNanos) {
-                disks.put(members.get(node), disk(heartbeat));
+                recent.put(node, heartbeat);
             }
         });
-        return disks;
+        return recent;
     }
 
     public Collection<Heartbeat> lastHeartbeats() {

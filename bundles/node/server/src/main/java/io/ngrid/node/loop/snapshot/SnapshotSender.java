@@ -10,6 +10,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.ReplicationEvent;
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
@@ -194,8 +195,8 @@ public final class SnapshotSender {
         }
         if (ack.position() != transfer.acked) {
             transfer.progressNanos = now;
-            transfer.sentNanos = now;
         }
+        transfer.sentNanos = now; // chunks are still arriving, and a resend would queue behind them
         if (ack.position() > transfer.acked) {
             replication.accept(new ReplicationEvent.SnapshotProgressed(from, ack.position() - transfer.acked));
         }
@@ -281,7 +282,7 @@ public final class SnapshotSender {
                 }
             } else if (now - transfer.progressNanos >= IDLE_TIMEOUT_NANOS && transfer.snapshot != null) {
                 expire(transfer, now);
-            } else if (transfer.sent > transfer.acked && now - transfer.sentNanos >= retryNanos) {
+            } else if (transfer.sent > transfer.acked && now - transfer.sentNanos >= resendNanos(transfer)) {
                 transfer.sent = transfer.acked;
             }
         }
@@ -289,6 +290,12 @@ public final class SnapshotSender {
                 .sorted(Comparator.comparingLong(transfer -> transfer.servedNanos))
                 .toList()
                 .forEach(transfer -> sendNext(transfer, now));
+    }
+
+    /** One chunk can take longer than an election timeout on a slow link [E8]. */
+    private long resendNanos(Transfer transfer) {
+        return Math.max(
+                retryNanos, ReplicationOptions.slowTransferNanos(Math.min(chunkBytes, transfer.sent - transfer.acked)));
     }
 
     /** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */

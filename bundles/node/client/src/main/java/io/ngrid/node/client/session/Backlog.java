@@ -1,0 +1,66 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.spi.AdaptiveWindow;
+
+/** Derives from the drain rate how many bytes of calls a node should have pending [R8]. Event loop only, except for {@link #limit}. */
+final class Backlog {
+    /** Seven nodes with ports of 10 Mbit/s replicate this within half of the default timeout. */
+    private static final long INITIAL_BYTES = 1 << 20;
+
+    /** After this time without a late call, a burst of the initial size is admitted again. */
+    private static final long RECOVERY_NANOS = 10_000_000_000L;
+
+    private final AdaptiveWindow window;
+    private final long targetNanos;
+    private long lastLateNanos;
+    private boolean congested;
+    private long lastIdOfOutage;
+    private volatile long limit = Long.MAX_VALUE;
+
+    Backlog(FlowLimits flow) {
+        window = AdaptiveWindow.withTarget(INITIAL_BYTES, flow.backlogNanos());
+        targetNanos = flow.backlogNanos();
+    }
+
+    /** The time for which a caller was blocked does not count, because a lower limit would not shorten it. */
+    void onSubmitted(PendingCall<?> call, long now) {
+        call.backlogMark = window.mark();
+        call.submittedNanos = now;
+    }
+
+    /** The calls up to an ID may have waited for a leader or a session, which says nothing about the drain rate. */
+    void onOutageEnded(long lastId) {
+        lastIdOfOutage = lastId;
+    }
+
+    void onSucceeded(PendingCall<?> call, long now) {
+        if (targetNanos == 0 || !call.inBacklog || (call instanceof PendingWrite write && write.waitedBefore)) {
+            return;
+        }
+        if (call.id <= lastIdOfOutage) {
+            window.onUnmeasured(call.weight);
+            return;
+        }
+        if (call.sentNanos - call.submittedNanos > targetNanos) {
+            congested = true;
+            lastLateNanos = now;
+        }
+        congested &= now - lastLateNanos < RECOVERY_NANOS;
+        // The target is in addition to the time in flight, which a shorter backlog would not reduce.
+        double lateness = (double) (now - call.submittedNanos) / (now - call.sentNanos + targetNanos);
+        window.onCompleted(call.weight, call.backlogMark, (long) (lateness * targetNanos));
+    }
+
+    /** Without a leader there is no rate, and an application that is starting must not be blocked. */
+    void publish(boolean hasLeader) {
+        long next =
+                targetNanos > 0 && hasLeader ? Math.max(window.limit(), congested ? 0 : INITIAL_BYTES) : Long.MAX_VALUE;
+        if (limit != next) {
+            limit = next;
+        }
+    }
+
+    long limit() {
+        return limit;
+    }
+}
