@@ -85,7 +85,7 @@ class LoadMutantsTest {
                             LOOP + "ProxyLink.java",
                             "boolean hasData = hasData(response);",
                             "boolean hasData = true;"),
-                    LOAD + "largeAnswersEndNoLease"),
+                    LINK + "resultOvertakesTheElementsOfEarlierPolls"),
             new MutationCase(
                     Mutant.of(
                             "208",
@@ -93,7 +93,7 @@ class LoadMutantsTest {
                             LOOP + "group/FsyncMonitor.java",
                             "outpacedWrites < MIN_SLOW_WRITES",
                             "false"),
-                    LOAD + "equallySlowDisksCauseNoTransfer"),
+                    LINK + "leaderKeepsLeadingIfTheOtherDisksAreAlmostAsSlow"),
             new MutationCase(
                     Mutant.of(
                             "209",

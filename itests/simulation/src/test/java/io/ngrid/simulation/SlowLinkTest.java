@@ -173,6 +173,41 @@ class SlowLinkTest {
     }
 
     @Test
+    void resultOvertakesTheElementsOfEarlierPolls() {
+        start(3, 64 * MIB);
+        for (int i = 0; i < 6; i++) {
+            cluster.await(offer(leader, MIB));
+        }
+        cluster.time().runFor(SECOND);
+        cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
+        var polls = Stream.generate(() -> cluster.node(1).client().write(new QueueAction.Poll("orders", 1), TIMEOUT))
+                .limit(6)
+                .toList();
+        // With a slow disk, the follower cannot complete the call by itself [R5].
+        cluster.node(1).machine().setFsyncLatency(10 * SECOND);
+        cluster.time().runFor(SECOND / 10);
+
+        cluster.await(offer(cluster.node(1), 1));
+
+        assertThat(polls).filteredOn(CompletableFuture::isDone).hasSizeLessThan(3);
+    }
+
+    /** Only the leader's disk counts as slow [D3]. */
+    @Test
+    void leaderKeepsLeadingIfTheOtherDisksAreAlmostAsSlow() {
+        start(3, 64 * MIB);
+        long epoch = epoch(leader);
+        cluster.nodes().forEach(node -> node.machine().setFsyncLatency(SECOND * (node == leader ? 22 : 18) / 100));
+
+        for (int i = 0; i < 20; i++) {
+            cluster.await(offer(leader, 1));
+            cluster.time().runFor(2 * SECOND);
+        }
+
+        assertThat(epoch(leader)).isEqualTo(epoch);
+    }
+
+    @Test
     void snapshotChunksAreNotResentOnASlowLink() {
         start(3);
         cluster.node(1).crash();
