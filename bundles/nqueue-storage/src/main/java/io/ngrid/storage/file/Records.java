@@ -35,6 +35,9 @@ public final class Records {
     /** A queue element. */
     public static final int ELEMENT = 110;
 
+    /** Stands for a queue element whose body was lost. It has no payload, and needs feature level 13 [D6]. */
+    public static final int GAP = 111;
+
     private Records() {}
 
     /** Returns the on-disk size of a record with the given payload length. */

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -452,6 +453,16 @@ final class GroupSupervisor implements GroupHost {
     void dropState() {
         memory.closed();
         node.published.release();
+    }
+
+    @Override
+    public boolean supports(NodeId peer, int level) {
+        return node.upgrades.supports(peer, level);
+    }
+
+    @Override
+    public IntegrityState integrity() {
+        return node.integrity;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -48,6 +49,7 @@ final class NodeContext implements ProxyLink.Host {
     final Connections connections = new Connections();
     final PeerTracker peers = new PeerTracker();
     final NodeMeters meters = new NodeMeters();
+    final IntegrityState integrity = new IntegrityState();
     final ConfiguredPeers configuredPeers;
     final HandshakeIdentity identity;
     final PublishedState published;

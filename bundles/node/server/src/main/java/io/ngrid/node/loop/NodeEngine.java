@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -415,5 +416,10 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** Sets the receiver of management messages. It runs on the event loop and must not block. */
     public void onManagement(BiConsumer<NodeId, byte[]> receiver) {
         node.management = receiver;
+    }
+
+    /** The known damage to this node's files. Any thread. */
+    public Integrity integrity() {
+        return node.integrity.get();
     }
 }

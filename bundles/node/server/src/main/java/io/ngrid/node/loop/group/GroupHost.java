@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.group;
 
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
@@ -13,6 +14,12 @@ import java.util.List;
 /** Callbacks from a {@link ReplicatedGroup} to its node. They run on the event loop unless stated otherwise. */
 public interface GroupHost extends FollowerResponder.LocalCalls {
     void send(NodeId to, Message message);
+    /** Whether the releases of a peer and of this node support a feature level, even if the cluster has not enabled it. */
+    boolean supports(NodeId peer, int level);
+
+    /** Where the group reports damage and repairs. */
+    IntegrityState integrity();
+
     /** A task on one of the group's lanes failed. */
     void handleFailure(Throwable failure);
 

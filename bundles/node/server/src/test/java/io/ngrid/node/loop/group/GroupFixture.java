@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.group;
 
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -233,6 +234,16 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
 
     @Override
     public void configuring(Configuration configuration) {}
+
+    @Override
+    public boolean supports(NodeId peer, int level) {
+        return true;
+    }
+
+    @Override
+    public IntegrityState integrity() {
+        return new IntegrityState();
+    }
 
     @Override
     public void transferFailed(String reason) {}
